@@ -48,11 +48,13 @@ public final class KvUsers {
      *
      * @param change returns the new rights for the current ones; it may throw to give up
      * @return how often the rights were changed
+     * @throws KvException with {@link KvStatus#PERMISSION_DENIED} if the new rights are enabled, and no user has the role {@link KvRights#ROOT} and
+     *     a password. The rights could then never be changed again
      */
     public long change(final UnaryOperator<KvRights> change) {
         while (true) {
             final Version current = read();
-            final byte[] rights = change.apply(current.rights()).encode();
+            final byte[] rights = checked(change.apply(current.rights())).encode();
             final byte[] command = KvLogin.request(KvRequestLayout.CHANGE_RIGHTS, rights);
             KvRequestLayout.putHeader(
                     new UnsafeBuffer(command), 0, KvRequestLayout.CHANGE_RIGHTS, 0, rights.length, current.number());
@@ -64,6 +66,19 @@ public final class KvUsers {
                 }
             }
         }
+    }
+
+    /** The store accepts new rights only instead of those that the client has read. So two clients cannot each delete one of the last two users. */
+    private static KvRights checked(final KvRights rights) {
+        if (rights.isEnabled()
+                && rights.users().entrySet().stream()
+                        .noneMatch(user -> user.getValue().password() != null && rights.isRoot(user.getKey()))) {
+            throw new KvException(
+                    KvStatus.PERMISSION_DENIED,
+                    "no user could change the rights any more, so nothing was changed; first create one with the role "
+                            + KvRights.ROOT + " and a password");
+        }
+        return rights;
     }
 
     /**
@@ -97,17 +112,10 @@ public final class KvUsers {
     /**
      * From now on, each request needs a user.
      *
-     * @throws IllegalStateException if no user has the role {@link KvRights#ROOT} and a password, who could change the rights later
+     * @throws KvException if no user has the role {@link KvRights#ROOT} and a password
      */
     public void enable() {
-        change(rights -> {
-            if (rights.users().entrySet().stream()
-                    .noneMatch(user -> user.getValue().password() != null && rights.isRoot(user.getKey()))) {
-                throw new IllegalStateException(
-                        "no user could change the rights any more: create one with the role " + KvRights.ROOT);
-            }
-            return rights.enabled(true);
-        });
+        change(rights -> rights.enabled(true));
     }
 
     /** From now on, every client may do everything. */

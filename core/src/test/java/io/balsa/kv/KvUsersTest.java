@@ -77,6 +77,25 @@ class KvUsersTest {
         withoutUser.put(bytes("any"), VALUE);
     }
 
+    @Test
+    void shouldKeepAUserWhoCanChangeTheRights() {
+        final KvUsers users = withoutUser.login("admin", "strong").users();
+        users.change(rights -> rights.withUser("mute", new KvRights.User(null, List.of(KvRights.ROOT))));
+        final long version = users.read().number();
+
+        denied(() -> users.deleteUser("admin"));
+        denied(() -> users.putUser("admin", "new", "app"));
+        denied(() -> users.deleteRole(KvRights.ROOT));
+        denied(() -> users.change(rights -> rights.withUser("admin", new KvRights.User(null, List.of(KvRights.ROOT)))));
+        assertThat(users.read().number()).isEqualTo(version);
+
+        users.putUser("next", "stronger", KvRights.ROOT);
+        users.deleteUser("admin");
+        final KvUsers next = withoutUser.login("next", "stronger").users();
+        next.disable();
+        next.deleteUser("next");
+    }
+
     /** For example because a variable is not set. Clients of etcd can create such a user. */
     @Test
     void shouldCreateNoUserWithoutAPasswordButKeepAnExistingOne() {

@@ -29,13 +29,13 @@ import picocli.CommandLine.Spec;
 /**
  * Main class of {@code scripts/backup}: backs up a cluster, and creates a new cluster from a backup.
  *
- * <p>Exit codes: 0 success, and the data read is intact; 1 damage or failure; 2 invalid arguments.
+ * <p>Exit codes: 0 success, and the data read is intact; 1 damage or failure; 2 invalid arguments; 3 success, but the output was lost.
  */
 @Command(
         name = "backup",
         description = "Backs up a cluster, verifies a backup, and creates a new cluster from one.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments"})
+        footer = {"", "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments, 3 success, but the output was lost"})
 public final class BackupProgram {
     private static final int DEFAULT_FIRST_PORT = 7500;
     private static final long ANY_CLUSTER = 0;

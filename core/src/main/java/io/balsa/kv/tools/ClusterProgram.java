@@ -17,7 +17,8 @@ import picocli.CommandLine.ScopeType;
 /**
  * Main class of {@code scripts/cluster}: runs a cluster of real processes on this machine, and sends requests to it.
  *
- * <p>Exit codes: 0 success; 1 failure, also when a key does not exist or its value is not as expected; 2 invalid arguments.
+ * <p>Exit codes: 0 success; 1 failure, also when a key does not exist or its value is not as expected; 2 invalid arguments; 3 success, but the output was
+ * lost.
  */
 @Command(
         name = "cluster",
@@ -26,7 +27,8 @@ import picocli.CommandLine.ScopeType;
         footer = {
             "",
             "Write -- before a key or value that begins with -, as in: cluster put -- temperature -5",
-            "Exit codes: 0 success, 1 failure (also: no such key, not the expected value), 2 invalid arguments"
+            "Exit codes: 0 success, 1 failure (also: no such key, not the expected value), 2 invalid arguments,",
+            "3 success, but the output was lost"
         })
 public final class ClusterProgram {
     /** A node usually serves within two seconds. It can need ten times as long when builds keep all cores busy. */

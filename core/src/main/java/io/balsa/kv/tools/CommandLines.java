@@ -1,5 +1,6 @@
 package io.balsa.kv.tools;
 
+import org.jspecify.annotations.Nullable;
 import io.balsa.client.ClientException;
 import io.balsa.disk.PathText;
 import io.balsa.disk.StorageException;
@@ -22,10 +23,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /**
  * Runs the command-line programs of this package: parses arguments, prints errors, and returns the exit code.
  *
- * <p>Exit codes: 0 success, 1 failure, 2 invalid arguments. An error is one line on standard error that says what to do. Only a bug
+ * <p>Exit codes: 0 success, 1 failure, 2 invalid arguments, 3 success, but the output was lost. An error is one line on standard error that says what to do. Only a bug
  * in Balsa prints a stack trace.
  */
 final class CommandLines {
+    /** Exit code of a command that had its effect. With 1, a script would conclude that a write did not happen, or that a log is damaged. */
+    private static final int OUTPUT_LOST = 3;
+
     private static final int USAGE_WIDTH = 100;
     /** Option of the commands that also work on nodes of other machines. */
     private static final String ADDRESSES = "--at";
@@ -89,7 +93,20 @@ final class CommandLines {
         if (!isPipe()) {
             commandLine.getErr().println(program + ": the output cannot be written; is its disk full?");
         }
-        return exitCode == CommandLine.ExitCode.OK ? CommandLine.ExitCode.SOFTWARE : exitCode;
+        return exitCode == CommandLine.ExitCode.OK ? OUTPUT_LOST : exitCode;
+    }
+
+    /**
+     * Checks the number that an option has.
+     *
+     * @param value null if the option was not given
+     * @throws IllegalArgumentException if it is too low
+     */
+    static void checkAtLeast(final String option, final @Nullable Number value, final long least) {
+        if (value != null && value.longValue() < least) {
+            throw new IllegalArgumentException(
+                    "out of range: " + option + "=" + value + "; use " + least + " or more, or omit the option");
+        }
     }
 
     private static String version() {
@@ -141,9 +158,14 @@ final class CommandLines {
         if (List.of(arguments).contains("--")) {
             return "; after -- only keys and values are allowed, write options before it";
         }
-        if (error instanceof UnmatchedArgumentException unmatched
-                && !unmatched.getSuggestions().isEmpty()) {
-            return "; did you mean " + String.join(" or ", unmatched.getSuggestions()) + "?";
+        if (error instanceof UnmatchedArgumentException unmatched) {
+            final String word = unmatched.getUnmatched().get(0);
+            if (!word.equals("help") && !unmatched.getSuggestions().isEmpty()) {
+                return "; did you mean " + String.join(" or ", unmatched.getSuggestions()) + "?";
+            }
+            if (!word.startsWith("-") && !command.subcommands().isEmpty()) {
+                return "; use one of " + String.join(", ", command.subcommands().keySet());
+            }
         }
         final boolean looksLikeAnOption =
                 List.of(arguments).stream().anyMatch(word -> word.startsWith("-") && !word.startsWith("--"));

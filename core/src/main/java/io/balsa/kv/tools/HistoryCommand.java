@@ -57,6 +57,12 @@ final class HistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        CommandLines.checkAtLeast("--show", shown, 1);
+        CommandLines.checkAtLeast("--forget-before", oldest, 1);
+        if (!prefix.isEmpty() && (keep != null || oldest != null)) {
+            throw new IllegalArgumentException("the history is kept for all keys together: prefix=" + prefix
+                    + "; use --keep and --forget-before without a prefix");
+        }
         final @Nullable HistoryLimits limits = keep == null ? null : limits(keep);
         try (KvClient client = store.connect()) {
             if (limits != null) {
@@ -70,6 +76,9 @@ final class HistoryCommand implements Callable<Integer> {
                         .records()
                         .forEach(record -> RecordLine.print(out, "", record.key(), record.value()));
             } else if (limits == null && oldest == null) {
+                if (!client.state().limits().keepSomething()) {
+                    throw new ClusterException("the store keeps no history; start it with: cluster history --keep 64M");
+                }
                 client.changes(KvRange.prefix(prefix), change -> WatchCommand.print(out, change));
             } else {
                 out.println("OK revision=" + client.state().revision());
@@ -85,11 +94,11 @@ final class HistoryCommand implements Callable<Integer> {
         if (text.equals("none")) {
             return HistoryLimits.NOTHING;
         }
-        final int shift = " KMG".indexOf(text.charAt(text.length() - 1));
-        final String digits = shift > 0 ? text.substring(0, text.length() - 1) : text;
-        if (!digits.matches("[1-9][0-9]{0,8}")) {
+        if (!text.matches("[1-9][0-9]{0,8}[KMGkmg]?")) {
             throw new IllegalArgumentException("not a number of bytes: --keep=" + text + "; write 64M, all or none");
         }
-        return new HistoryLimits(Long.MAX_VALUE, Long.parseLong(digits) << (10 * Math.max(0, shift)), Long.MAX_VALUE);
+        final int shift = "KMG".indexOf(Character.toUpperCase(text.charAt(text.length() - 1))) + 1;
+        final String digits = shift > 0 ? text.substring(0, text.length() - 1) : text;
+        return new HistoryLimits(Long.MAX_VALUE, Long.parseLong(digits) << (10 * shift), Long.MAX_VALUE);
     }
 }

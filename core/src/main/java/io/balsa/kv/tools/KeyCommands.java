@@ -160,6 +160,7 @@ final class KeyCommands {
 
         @Override
         public Integer call() {
+            CommandLines.checkAtLeast("--version", version, 0);
             if (expected != null && version != null) {
                 throw new IllegalArgumentException("write one of: delete KEY EXPECTED, delete KEY --version N");
             }
@@ -196,6 +197,7 @@ final class KeyCommands {
 
         @Override
         public Integer call() {
+            CommandLines.checkAtLeast("--version", version, 0);
             final boolean byVersion = version != null || absent;
             if ((version != null && absent) || values.size() != (byVersion ? 1 : 2)) {
                 throw new IllegalArgumentException(

@@ -48,6 +48,10 @@ final class LeaseCommand implements Callable<Integer> {
             @Parameters(paramLabel = "ID") final long id,
             @Parameters(paramLabel = "KEY") final String key,
             @Parameters(paramLabel = "VALUE") final String value) {
+        if (id == 0) {
+            // For the store, 0 means no lease. The key would never be deleted.
+            throw new IllegalArgumentException("not a lease: 0; use the id that cluster lease grant prints");
+        }
         final KvPut put = KvPut.of(key.getBytes(UTF_8), value.getBytes(UTF_8)).lease(id);
         return store.with(client -> out.println(
                 "OK revision=" + client.transact(KvTxn.create().then(put)).revision()));

@@ -1,5 +1,6 @@
 package io.balsa.kv.tools;
 
+import java.util.concurrent.TimeUnit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.kv.KvClient;
@@ -19,8 +20,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "lock",
         description = "Run a program while no other holder of the lock runs. The exit code is that of the program. The"
-                + " variable BALSA_TOKEN is higher for each later holder.")
+                + " variable BALSA_TOKEN is higher for each later holder. If the lock is lost, or if this command is stopped, the program gets SIGTERM.")
 final class LockCommand implements Callable<Integer> {
+    private static final long LOOK_MS = 50;
+
     @Mixin
     private final StoreOption store;
 
@@ -53,6 +56,10 @@ final class LockCommand implements Callable<Integer> {
             throw new IllegalArgumentException("out of range: --ttl=" + ttlSeconds
                     + (waitSeconds == null ? "" : ", --wait=" + waitSeconds) + "; use positive numbers");
         }
+        if (name.isEmpty()) {
+            throw new IllegalArgumentException("the name of the lock is empty; use 1 character or more");
+        }
+        final List<String> command = command();
         final Duration maxWait = waitSeconds == null ? Duration.ofDays(365) : Duration.ofSeconds(waitSeconds);
         final byte[] value = ("pid=" + ProcessHandle.current().pid()).getBytes(UTF_8);
         try (KvClient client = store.connect()) {
@@ -63,13 +70,63 @@ final class LockCommand implements Callable<Integer> {
             }
             try (lock) {
                 out.flush();
-                return start(lock.token()).waitFor();
+                return hold(lock, start(command, lock.token()));
             }
         }
     }
 
-    private Process start(final long token) {
-        final ProcessBuilder builder = new ProcessBuilder(program).inheritIO();
+    /** Returns the program and its arguments, without the {@code --} that may stand before them. */
+    private List<String> command() {
+        final List<String> words = program.subList(program.get(0).equals("--") ? 1 : 0, program.size());
+        if (words.isEmpty()) {
+            throw new IllegalArgumentException("the program is missing; write: lock NAME PROGRAM");
+        }
+        if (words.get(0).startsWith("-")) {
+            throw new IllegalArgumentException(
+                    "not a program: " + words.get(0) + "; write options before the name of the lock");
+        }
+        return words;
+    }
+
+    /** Waits for the program and returns its exit code. It must not outlive the lock, because the next holder would run beside it. */
+    private int hold(final KvLock lock, final Process process) throws InterruptedException {
+        final Thread onSignal = new Thread(() -> {
+            stop(process);
+            lock.close();
+        }, "lock-stop");
+        Runtime.getRuntime().addShutdownHook(onSignal);
+        try {
+            while (!process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS)) {
+                if (lock.isLost()) {
+                    stop(process);
+                    throw new ClusterException("the lock is lost, so the program was stopped: name=" + name
+                            + "; check the cluster and the network, or raise --ttl");
+                }
+            }
+            return process.exitValue();
+        } finally {
+            removeHook(onSignal);
+        }
+    }
+
+    /** Asks the program and its children to stop, and waits until the program has ended. */
+    private static void stop(final Process process) {
+        final List<ProcessHandle> children = process.descendants().toList();
+        process.destroy();
+        children.forEach(ProcessHandle::destroy);
+        process.onExit().join();
+    }
+
+    private static void removeHook(final Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (final IllegalStateException e) {
+            // A signal has started the hook.
+        }
+    }
+
+    private static Process start(final List<String> command, final long token) {
+        final ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("BALSA_TOKEN", Long.toString(token));
         try {
             return builder.start();

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 /**
  * Main class of {@code scripts/log}: inspects the data directory of a node, and repairs its log.
  *
- * <p>Exit codes: 0 success, and the data read is intact; 1 damage or failure; 2 invalid arguments.
+ * <p>Exit codes: 0 success, and the data read is intact; 1 damage or failure; 2 invalid arguments; 3 success, but the output was lost.
  */
 @Command(
         name = "log",
@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "DIR is the data directory of one node. It contains node.id, as data/cluster/node-1/data does.",
-            "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments"
+            "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments, 3 success, but the output was lost"
         })
 public final class LogProgram {
     private final PrintStream out;

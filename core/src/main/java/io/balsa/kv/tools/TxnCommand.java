@@ -65,14 +65,24 @@ final class TxnCommand implements Callable<Integer> {
     private static KvTxn parse(final Queue<String> words) {
         final KvTxn transaction = KvTxn.create();
         boolean isElse = false;
+        boolean areConditionsOver = false;
         while (!words.isEmpty()) {
             final String verb = words.remove();
+            final boolean isCondition = verb.equals("if") || verb.equals("missing");
+            if (isCondition && areConditionsOver) {
+                throw new IllegalArgumentException("a condition follows an operation or else: " + verb
+                        + "; write all conditions first, because they decide about the whole transaction");
+            }
+            if (isElse && verb.equals("else")) {
+                throw new IllegalArgumentException("else is given twice; a transaction has only two branches");
+            }
+            areConditionsOver = !isCondition;
             switch (verb) {
                 case "if" -> {
-                    final KvRange key = KvRange.key(next(words, verb));
+                    final KvRange key = KvRange.key(nextKey(words, verb));
                     transaction.when(KvCompare.value(key, KvCompare.Relation.EQUAL, bytes(next(words, verb))));
                 }
-                case "missing" -> transaction.when(KvCompare.isMissing(bytes(next(words, verb))));
+                case "missing" -> transaction.when(KvCompare.isMissing(bytes(nextKey(words, verb))));
                 case "else" -> isElse = true;
                 default -> {
                     final KvOperation operation = operation(verb, words);
@@ -90,16 +100,24 @@ final class TxnCommand implements Callable<Integer> {
     private static KvOperation operation(final String verb, final Queue<String> words) {
         return switch (verb) {
             case "put" -> {
-                final byte[] key = bytes(next(words, verb));
+                final byte[] key = bytes(nextKey(words, verb));
                 yield KvPut.of(key, bytes(next(words, verb)));
             }
-            case "delete" -> KvDelete.of(KvRange.key(next(words, verb)));
+            case "delete" -> KvDelete.of(KvRange.key(nextKey(words, verb)));
             case "delete-all" -> KvDelete.of(KvRange.prefix(next(words, verb)));
-            case "get" -> KvRead.of(KvRange.key(next(words, verb)));
+            case "get" -> KvRead.of(KvRange.key(nextKey(words, verb)));
             default ->
                 throw new IllegalArgumentException(
                         "unknown word: " + verb + "; use if, missing, put, delete, delete-all, get or else");
         };
+    }
+
+    private static String nextKey(final Queue<String> words, final String verb) {
+        final String key = next(words, verb);
+        if (key.isEmpty()) {
+            throw new IllegalArgumentException("the key is empty after: " + verb + "; use 1 byte or more");
+        }
+        return key;
     }
 
     private static String next(final Queue<String> words, final String verb) {

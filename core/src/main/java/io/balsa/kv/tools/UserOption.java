@@ -19,7 +19,7 @@ final class UserOption {
 
     /** Returns a client with the rights of the user, or the given one if there is none. */
     KvClient login(final KvClient client) {
-        if (user == null) {
+        if (user == null || user.isEmpty()) {
             return client;
         }
         try {
@@ -32,7 +32,7 @@ final class UserOption {
 
     /** Logs the user in, and returns the proof for requests to administer the cluster. It is empty if there is no user. */
     byte[] credentials(final ClientConfig config) {
-        if (user == null) {
+        if (user == null || user.isEmpty()) {
             return new byte[0];
         }
         try (BalsaClient client = BalsaClient.connect(config)) {

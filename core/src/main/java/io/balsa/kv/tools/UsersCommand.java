@@ -53,7 +53,7 @@ final class UsersCommand implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "Create a user, or change its password and its roles.")
+    @Command(description = "Create a user, or change its password. Without --role, a user keeps its roles.")
     int put(
             @Parameters(paramLabel = "NAME") final String name,
             @Option(
@@ -65,11 +65,23 @@ final class UsersCommand implements Callable<Integer> {
                             description = "Ask for the password, or give it here.")
                     final char[] password,
             @Option(names = "--role", paramLabel = "ROLE", description = "A role of the user; repeat it for more.")
-                    final @Nullable List<String> roles) {
-        final List<String> granted = roles == null ? List.of() : roles;
+                    final @Nullable List<String> roles,
+            @Option(names = "--no-roles", description = "Take all roles from the user.") final boolean hasNoRoles) {
+        if (name.isEmpty() || name.contains(":")) {
+            throw new IllegalArgumentException("not a name for a user: \"" + name
+                    + "\"; use 1 character or more, and no colon, which ends the name in --user");
+        }
+        if (roles != null && hasNoRoles) {
+            throw new IllegalArgumentException("which roles? write --role or --no-roles, not both");
+        }
         return change(users -> {
-            checkRoles(users.read().rights(), granted);
-            users.putUser(name, new String(password), granted.toArray(String[]::new));
+            final KvRights rights = users.read().rights();
+            final KvRights.User old = rights.users().get(name);
+            if (roles != null) {
+                checkRoles(rights, roles);
+            }
+            final List<String> kept = old == null || hasNoRoles ? List.of() : old.roles();
+            users.putUser(name, new String(password), (roles == null ? kept : roles).toArray(String[]::new));
         });
     }
 
@@ -85,7 +97,12 @@ final class UsersCommand implements Callable<Integer> {
 
     @Command(description = "Delete a user.")
     int delete(@Parameters(paramLabel = "NAME") final String name) {
-        return change(users -> users.deleteUser(name));
+        return change(users -> {
+            if (!users.read().rights().users().containsKey(name)) {
+                throw new ClusterException("no such user: " + name + "; cluster users shows all");
+            }
+            users.deleteUser(name);
+        });
     }
 
     @Command(description = "Create a role, or change what it permits. Without options, it permits nothing.")
@@ -95,6 +112,10 @@ final class UsersCommand implements Callable<Integer> {
                     final @Nullable List<String> read,
             @Option(names = "--write", paramLabel = "PREFIX", description = "Permit to read and write keys.")
                     final @Nullable List<String> write) {
+        if (name.isEmpty() || name.equals(KvRights.ROOT)) {
+            throw new IllegalArgumentException("not a name for a role: \"" + name + "\"; use 1 character or more, and not "
+                    + KvRights.ROOT + ", which always permits everything");
+        }
         final List<KvRights.Permission> permissions = new ArrayList<>();
         for (final String prefix : read == null ? List.<String>of() : read) {
             permissions.add(new KvRights.Permission(KvRange.prefix(prefix), true, false));
@@ -107,11 +128,7 @@ final class UsersCommand implements Callable<Integer> {
 
     @Command(description = "From now on, each request needs a user: give --user to all commands.")
     int enable() {
-        try {
-            return change(KvUsers::enable);
-        } catch (final IllegalStateException e) {
-            throw new ClusterException(e.getMessage() + ", with: cluster users put NAME --password --role root", e);
-        }
+        return change(KvUsers::enable);
     }
 
     @Command(description = "From now on, every client may do everything.")

@@ -1,5 +1,6 @@
 package io.balsa.kv.tools;
 
+import io.balsa.kv.KvRead;
 import io.balsa.kv.KvChange;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvRange;
@@ -48,9 +49,13 @@ final class WatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        final Printer printer = new Printer(out, count == null ? Integer.MAX_VALUE : count);
+        CommandLines.checkAtLeast("--since", since, 1);
+        CommandLines.checkAtLeast("--count", count, 1);
+        final Printer printer = new Printer(out, count == null ? Long.MAX_VALUE : count);
         try (KvClient client = store.connect()) {
             final KvRange range = KvRange.prefix(prefix);
+            // A read fails if the user lacks the rights. A watch would wait for them without a message.
+            client.read(KvRead.of(range).countOnly());
             if (since == null) {
                 client.watch(range, printer);
             } else {
@@ -69,10 +74,10 @@ final class WatchCommand implements Callable<Integer> {
     private static final class Printer implements KvWatcher {
         private final PrintStream out;
         private final CountDownLatch ended = new CountDownLatch(1);
-        private int left;
+        private long left;
         private volatile long oldestRevision;
 
-        Printer(final PrintStream out, final int count) {
+        Printer(final PrintStream out, final long count) {
             this.out = out;
             left = count;
         }

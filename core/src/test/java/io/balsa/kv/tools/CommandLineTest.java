@@ -220,7 +220,7 @@ class CommandLineTest {
         final CommandLine commandLine = ClusterProgram.commandLine(full).setErr(new PrintWriter(errors, true));
 
         assertThat(CommandLines.run(commandLine, full, "status", "--dir", folder.toString()))
-                .isEqualTo(1);
+                .isEqualTo(3);
     }
 
     @Test

@@ -1,5 +1,12 @@
 package io.balsa.kv.tools;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.balsa.testing.Ports;
+import java.util.concurrent.CompletableFuture;
+import java.util.Arrays;
+import java.nio.file.Files;
+import java.io.OutputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -117,14 +124,114 @@ class StoreCommandsTest {
         }
     }
 
+    /** Exit code 1 would say that the key was not as expected, or that it does not exist. */
+    @Test
+    void shouldExitWithItsOwnCodeWhenOnlyTheOutputIsLost() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
+            addresses = nodes.clientAddresses();
+            Spin.until(() -> run("put", "city", "Lisbon").startsWith("0 OK"));
+
+            assertThat(runWithoutOutput("cas", "city", "Lisbon", "Porto")).isEqualTo(3);
+            assertThat(run("get", "city")).isEqualTo("0 Porto\n");
+            assertThat(runWithoutOutput("get", "city")).isEqualTo(3);
+            assertThat(runWithoutOutput("txn", "if", "city", "Lisbon", "delete", "city")).isEqualTo(1);
+        }
+    }
+
+    /** No node runs, so each command must be rejected before it connects. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock = """
+            watch,--count,0                              | out of range: --count=0; use 1 or more
+            watch,--count,-1                             | out of range: --count=-1
+            watch,--since,-1                             | out of range: --since=-1
+            history,--show,0                             | out of range: --show=0
+            history,--forget-before,-3                   | out of range: --forget-before=-3
+            history,--keep,                              | not a number of bytes
+            history,logs/,--forget-before,7              | the history is kept for all keys together
+            history,logs/,--keep,none                    | the history is kept for all keys together
+            cas,a,1,--version,-1                         | out of range: --version=-1; use 0 or more
+            delete,a,--version,-1                        | out of range: --version=-1
+            lease,put,0,key,value                        | not a lease: 0
+            lease,list                                   | use one of
+            txn,put,,1                                   | the key is empty
+            txn,put,a,1,if,b,2,put,c,3                   | a condition follows an operation
+            txn,if,a,1,else,missing,b,put,b,1            | a condition follows an operation
+            txn,if,a,1,else,put,b,1,else,put,c,1         | else is given twice
+            lock,job,--wait,1,true                       | write options before the name of the lock
+            lock,job,--                                  | the program is missing
+            lock,,true                                   | the name of the lock is empty
+            users,put,a:b,--password,secret              | not a name for a user
+            users,put,,--password,secret                 | not a name for a user
+            users,put,a,--password,b,--role,c,--no-roles | not both
+            users,role,root,--read,a                     | not a name for a role
+            """)
+    void shouldRejectArgumentsThatWouldMislead(final String words, final String message) {
+        addresses = "127.0.0.1:" + Ports.free();
+        final String[] all = words.split(",", -1);
+
+        assertThat(run(all[0], Arrays.copyOfRange(all, 1, all.length)))
+                .startsWith("2 ")
+                .contains(message)
+                .hasLineCount(1);
+    }
+
+    @Test
+    void shouldChangeUsersWithoutLockingAnyoneOut() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
+            addresses = nodes.clientAddresses();
+            Spin.until(() -> run("history").startsWith("1 cluster history: the store keeps no history"));
+            assertThat(run("history", "--keep", "64m")).startsWith("0 OK");
+            assertThat(run("scan", "--user", "")).isEqualTo("0 ");
+            run("users", "put", "admin", "--password", "old", "--role", "root");
+            run("users", "put", "ann", "--password", "secret");
+            assertThat(run("users", "delete", "anne")).startsWith("1 cluster users delete: no such user: anne");
+            run("users", "enable");
+
+            assertThat(run("users", "put", "admin", "--password", "new", "--user", "admin:old")).startsWith("0 OK");
+            assertThat(run("users", "put", "admin", "--password", "new", "--no-roles", "--user", "admin:new"))
+                    .startsWith("1 cluster users put: no user could change the rights any more");
+            assertThat(run("users", "delete", "admin", "--user", "admin:new"))
+                    .startsWith("1 cluster users delete: no user could change the rights any more");
+            assertThat(run("users", "--user", "admin:new")).contains("user admin  roles [root]");
+            assertThat(run("watch", "--user", "ann:secret")).startsWith("1 cluster watch: the user may not do this");
+        }
+    }
+
+    @Test
+    void shouldStopTheProgramWhenItsLockIsLost() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
+            addresses = nodes.clientAddresses();
+            Spin.until(() -> run("lock", "job", "--", "true").startsWith("0 "));
+            final Path started = folder.resolve("started");
+            final CompletableFuture<String> holder = CompletableFuture.supplyAsync(() ->
+                    run("lock", "--ttl", "3", "job", "sh", "-c", "touch \"$0\"; sleep 600; true", started.toString()));
+            Spin.until(() -> Files.exists(started));
+
+            run("lease", "end", run("lease").split("[ \t]", -1)[1]);
+
+            assertThat(holder.join()).startsWith("1 cluster lock: the lock is lost, so the program was stopped");
+        }
+    }
+
+    private int runWithoutOutput(final String command, final String... arguments) {
+        final PrintStream out = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
+        out.close();
+        return run(out, command, arguments);
+    }
+
     /** Returns the exit code, the output and the errors. */
     private String run(final String command, final String... arguments) {
         final ByteArrayOutputStream output = new ByteArrayOutputStream();
-        final PrintStream out = new PrintStream(output, true, UTF_8);
+        final int exitCode = run(new PrintStream(output, true, UTF_8), command, arguments);
+        return exitCode + " " + output.toString(UTF_8);
+    }
+
+    private int run(final PrintStream out, final String command, final String... arguments) {
         final List<String> all = new ArrayList<>(List.of(command, "--at", addresses));
         all.addAll(List.of(arguments));
         final CommandLine commandLine = ClusterProgram.commandLine(out).setErr(new PrintWriter(out, true, UTF_8));
-        final int exitCode = CommandLines.run(commandLine, out, all.toArray(String[]::new));
-        return exitCode + " " + output.toString(UTF_8);
+        return CommandLines.run(commandLine, out, all.toArray(String[]::new));
     }
 }
