@@ -280,7 +280,10 @@ public final class ClientConfig {
             return this;
         }
 
-        /** Sets how long a node may take to accept a connection and to welcome the client. Default: 500 ms. */
+        /**
+         * Sets how long a node may take to accept a connection and to welcome the client. If three attempts take longer, the client doubles this time,
+         * at most twice. Default: 500 ms.
+         */
         public Builder connectTimeout(final Duration timeout) {
             connectTimeout = timeout;
             return this;

@@ -17,6 +17,11 @@ final class LeaderSearch {
     private static final long FIRST_PAUSE_NS = 10_000_000L;
     private static final long MAX_PAUSE_NS = 50_000_000L;
 
+    /** While a leader hangs, the client may wait for it twice. That must not make it slower to find the next one. */
+    private static final int LATE_PER_DOUBLING = 3;
+
+    private static final int MOST_DOUBLINGS = 2;
+
     private final List<MemberAddress> members;
     private int nextMember;
     private @Nullable MemberAddress hint;
@@ -24,6 +29,7 @@ final class LeaderSearch {
     private @Nullable MemberAddress failed;
     private long failedNs;
     private int attempts;
+    private int lateCount;
     private long pauseNs = FIRST_PAUSE_NS;
 
     LeaderSearch(final List<MemberAddress> members) {
@@ -49,6 +55,22 @@ final class LeaderSearch {
     void onFailed(final MemberAddress address, final long nowNs) {
         failed = address;
         failedNs = nowNs;
+    }
+
+    /** A node has not welcomed the client in time. */
+    void onLate() {
+        lateCount = Math.min(lateCount + 1, MOST_DOUBLINGS * LATE_PER_DOUBLING);
+    }
+
+    /** A suitable node has welcomed the client. */
+    void onWelcomed() {
+        lateCount = 0;
+    }
+
+    /** Returns the time limit for the next attempt. It grows while attempts are too short, because the nodes may be far away or busy. */
+    long connectTimeoutNs(final long firstNs) {
+        final int doublings = lateCount / LATE_PER_DOUBLING;
+        return firstNs > (Long.MAX_VALUE >> MOST_DOUBLINGS) ? firstNs : firstNs << doublings;
     }
 
     /** A node answered, but knows no leader that can be reached. */

@@ -275,7 +275,7 @@ final class MemberConnection implements AutoCloseable {
     private void lookUp() throws IOException {
         final InetSocketAddress found = lookup.find(Objects.requireNonNull(address));
         if (found != null) {
-            enter(Phase.CONNECTING, config.connectTimeoutNs());
+            enter(Phase.CONNECTING, search.connectTimeoutNs(config.connectTimeoutNs()));
             connection.open(found);
         } else if (isPhaseOver()) {
             fail("no answer from the name server yet", nowNs);
@@ -339,6 +339,7 @@ final class MemberConnection implements AutoCloseable {
             silence.onSent(nowNs);
             found++;
             searching = true;
+            search.onWelcomed();
             problems.onFound();
             listener.onFound();
         } else {
@@ -411,7 +412,9 @@ final class MemberConnection implements AutoCloseable {
 
     private void failWhenLate() {
         if (isPhaseOver()) {
-            fail("no welcome within " + TimeUnit.NANOSECONDS.toMillis(config.connectTimeoutNs()) + " ms", nowNs);
+            final long limitNs = search.connectTimeoutNs(config.connectTimeoutNs());
+            search.onLate();
+            fail("no welcome within " + TimeUnit.NANOSECONDS.toMillis(limitNs) + " ms", nowNs);
         }
     }
 

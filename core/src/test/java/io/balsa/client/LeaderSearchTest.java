@@ -72,4 +72,20 @@ class LeaderSearchTest {
         }
         return search.pauseNs();
     }
+
+    @Test
+    void shouldGiveNodesMoreTimeWhileNoneWelcomesTheClientInTime() {
+        final LeaderSearch far = new LeaderSearch(List.of(MemberAddress.parse("far:1")));
+        final long[] limits = new long[10];
+
+        for (int i = 0; i < limits.length; i++) {
+            limits[i] = far.connectTimeoutNs(5);
+            far.onLate();
+        }
+
+        assertThat(limits).containsExactly(5, 5, 5, 10, 10, 10, 20, 20, 20, 20);
+        assertThat(far.connectTimeoutNs(Long.MAX_VALUE / 2)).isEqualTo(Long.MAX_VALUE / 2);
+        far.onWelcomed();
+        assertThat(far.connectTimeoutNs(5)).isEqualTo(5);
+    }
 }

@@ -12,6 +12,8 @@ final class SimRoute {
 
     private int cutsToFirst;
     private int cutsToOther;
+    private long delayNs;
+    private double nsPerByte;
 
     SimRoute(final String first) {
         this.first = first;
@@ -34,6 +36,21 @@ final class SimRoute {
             held.clear();
             all.forEach(SimStream::sendAgain);
         }
+    }
+
+    /** See {@link SimTcp#slowDown}. */
+    void slowDown(final long newDelayNs, final long bytesPerSecond) {
+        delayNs = newDelayNs;
+        nsPerByte = 1e9 / (double) bytesPerSecond;
+    }
+
+    long delayNs() {
+        return delayNs;
+    }
+
+    /** Returns the time in which a number of bytes passes; 0 if the bandwidth has no limit. */
+    long transferNs(final long bytes) {
+        return (long) ((double) bytes * nsPerByte);
     }
 
     /** Adds a connection. */

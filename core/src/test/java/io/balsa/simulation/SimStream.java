@@ -24,6 +24,8 @@ final class SimStream implements Runnable {
     /** Signal that the other end no longer knows the connection. */
     static final long RESET = -3;
 
+    private static final int PACKET_BYTES = 3_000;
+
     private final SimTcp tcp;
     private final SimRoute route;
     private final SimSocket receiver;
@@ -65,7 +67,7 @@ final class SimStream implements Runnable {
 
     /** Sends data again that did not arrive. */
     void sendAgain() {
-        lastArrivalNs = tcp.arrive(lastArrivalNs, this);
+        lastArrivalNs = tcp.arrive(lastArrivalNs, route.delayNs(), this);
     }
 
     @Override
@@ -107,10 +109,21 @@ final class SimStream implements Runnable {
             if (first < count) {
                 source.get(window, 0, count - first);
             }
-            written += count;
-            send(written);
+            sendPackets(written + count);
         }
         return count;
+    }
+
+    /** On a slow route, a long message arrives in many packets. */
+    private void sendPackets(final long until) {
+        while (written < until) {
+            final long bytes =
+                    route.transferNs(PACKET_BYTES) == 0 ? until - written : Math.min(PACKET_BYTES, until - written);
+            written += bytes;
+            underWay.addLong(written);
+            final long transferNs = route.transferNs(bytes);
+            lastArrivalNs = tcp.arrive(lastArrivalNs + transferNs, route.delayNs() + transferNs, this);
+        }
     }
 
     /** Every frame begins with its length. If the length is incomplete or invalid, no more frames are counted. */
@@ -138,7 +151,7 @@ final class SimStream implements Runnable {
             read += count;
             if (lacksRoom) {
                 lacksRoom = false;
-                tcp.arrive(0, tellOfRoom);
+                tcp.arrive(0, route.delayNs(), tellOfRoom);
             }
         }
         return count;

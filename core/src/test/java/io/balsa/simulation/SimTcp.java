@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class SimTcp {
     private static final long LEAST_LATENCY_NS = 100_000;
     private static final double AVERAGE_LATENCY_NS = 100_000;
+    private static final long REPEAT_NS = 1_000_000_000L;
     private static final int WINDOW_BYTES = 4096;
     /** More than the longest message. */
     private static final int WIDE_WINDOW_BYTES = 256 << 10;
@@ -93,6 +94,17 @@ final class SimTcp {
         route(host, other).reset();
     }
 
+    /**
+     * Makes the network between two hosts slow. New connections then accept many messages at once, as real sockets do.
+     *
+     * @param delayNs additional delay in each direction
+     * @param bytesPerSecond bandwidth of each connection in each direction
+     */
+    void slowDown(final String host, final String other, final long delayNs, final long bytesPerSecond) {
+        route(host, other).slowDown(delayNs, bytesPerSecond);
+        widen();
+    }
+
     private SimRoute route(final String host, final String other) {
         return routes.computeIfAbsent(Ends.of(host, other), ends -> new SimRoute(ends.one()));
     }
@@ -107,11 +119,16 @@ final class SimTcp {
         listeners.remove(address, listener);
     }
 
-    /** Opens a connection for a client. If the request or the answer is lost in a cut, the client waits in vain. */
+    /** Opens a connection for a client. If the request or the answer is lost in a cut, the request is repeated after a second. */
     void connect(final SimSocket client, final InetSocketAddress address) {
         final SimRoute route = route(client.host(), address.getHostString());
-        scheduler.after(latencyNs(), () -> {
+        scheduler.after(latencyNs() + route.delayNs(), () -> {
             if (route.isDeaf(address.getHostString()) || route.isDeaf(client.host())) {
+                scheduler.after(REPEAT_NS, () -> {
+                    if (client.isOpen()) {
+                        connect(client, address);
+                    }
+                });
                 return;
             }
             final SimListener listener = listeners.get(address);
@@ -153,9 +170,9 @@ final class SimTcp {
         return LEAST_LATENCY_NS + random.exponential(AVERAGE_LATENCY_NS);
     }
 
-    /** Schedules an arrival, not before {@code earliestNs}; returns its time. */
-    long arrive(final long earliestNs, final Runnable arrival) {
-        final long timeNs = Math.max(earliestNs, scheduler.nowNs() + latencyNs());
+    /** Schedules an arrival, not before {@code earliestNs}, with an additional delay; returns its time. */
+    long arrive(final long earliestNs, final long delayNs, final Runnable arrival) {
+        final long timeNs = Math.max(earliestNs, scheduler.nowNs() + latencyNs() + delayNs);
         scheduler.at(timeNs, arrival);
         return timeNs;
     }

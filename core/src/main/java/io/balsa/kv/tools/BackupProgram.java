@@ -35,7 +35,10 @@ import picocli.CommandLine.Spec;
         name = "backup",
         description = "Backs up a cluster, verifies a backup, and creates a new cluster from one.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments, 3 success, but the output was lost"})
+        footer = {
+            "",
+            "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments, 3 success, but the output was lost"
+        })
 public final class BackupProgram {
     private static final int DEFAULT_FIRST_PORT = 7500;
     private static final long ANY_CLUSTER = 0;

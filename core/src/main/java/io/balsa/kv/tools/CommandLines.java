@@ -1,6 +1,5 @@
 package io.balsa.kv.tools;
 
-import org.jspecify.annotations.Nullable;
 import io.balsa.client.ClientException;
 import io.balsa.disk.PathText;
 import io.balsa.disk.StorageException;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;

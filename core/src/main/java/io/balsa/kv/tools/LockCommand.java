@@ -1,6 +1,5 @@
 package io.balsa.kv.tools;
 
-import java.util.concurrent.TimeUnit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.kv.KvClient;
@@ -10,6 +9,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,8 +19,9 @@ import picocli.CommandLine.Parameters;
 /** {@code scripts/cluster lock}: runs a program while it holds a lock. */
 @Command(
         name = "lock",
-        description = "Run a program while no other holder of the lock runs. The exit code is that of the program. The"
-                + " variable BALSA_TOKEN is higher for each later holder. If the lock is lost, or if this command is stopped, the program gets SIGTERM.")
+        description =
+                "Run a program while no other holder of the lock runs. The exit code is that of the program. The"
+                        + " variable BALSA_TOKEN is higher for each later holder. If the lock is lost, or if this command is stopped, the program gets SIGTERM.")
 final class LockCommand implements Callable<Integer> {
     private static final long LOOK_MS = 50;
 
@@ -90,10 +91,12 @@ final class LockCommand implements Callable<Integer> {
 
     /** Waits for the program and returns its exit code. It must not outlive the lock, because the next holder would run beside it. */
     private int hold(final KvLock lock, final Process process) throws InterruptedException {
-        final Thread onSignal = new Thread(() -> {
-            stop(process);
-            lock.close();
-        }, "lock-stop");
+        final Thread onSignal = new Thread(
+                () -> {
+                    stop(process);
+                    lock.close();
+                },
+                "lock-stop");
         Runtime.getRuntime().addShutdownHook(onSignal);
         try {
             while (!process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS)) {

@@ -24,6 +24,8 @@ final class TopCommand implements Callable<Integer> {
     private static final Duration FIRST_INTERVAL = Duration.ofMillis(250);
 
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
+    /** A new connection needs several round trips. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     private final Supplier<ClusterProcesses> localCluster;
     private final PrintStream out;
@@ -111,7 +113,7 @@ final class TopCommand implements Callable<Integer> {
             before = now;
             now = null;
             try {
-                final StatusReport report = probe.ask(PROBE_TIMEOUT);
+                final StatusReport report = probe.ask(before == null ? CONNECT_TIMEOUT : PROBE_TIMEOUT);
                 nodeId = report.nodeId();
                 now = report;
             } catch (final ClientException e) {

@@ -113,8 +113,8 @@ final class UsersCommand implements Callable<Integer> {
             @Option(names = "--write", paramLabel = "PREFIX", description = "Permit to read and write keys.")
                     final @Nullable List<String> write) {
         if (name.isEmpty() || name.equals(KvRights.ROOT)) {
-            throw new IllegalArgumentException("not a name for a role: \"" + name + "\"; use 1 character or more, and not "
-                    + KvRights.ROOT + ", which always permits everything");
+            throw new IllegalArgumentException("not a name for a role: \"" + name
+                    + "\"; use 1 character or more, and not " + KvRights.ROOT + ", which always permits everything");
         }
         final List<KvRights.Permission> permissions = new ArrayList<>();
         for (final String prefix : read == null ? List.<String>of() : read) {

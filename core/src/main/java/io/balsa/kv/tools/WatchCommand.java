@@ -1,9 +1,9 @@
 package io.balsa.kv.tools;
 
-import io.balsa.kv.KvRead;
 import io.balsa.kv.KvChange;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvRange;
+import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecord;
 import io.balsa.kv.KvWatcher;
 import java.io.PrintStream;

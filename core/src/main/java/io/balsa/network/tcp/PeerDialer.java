@@ -34,6 +34,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerDialer implements Consumer<SelectionKey> {
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    /**
+     * Longest wait for the first answer of the peer's machine. The operating system repeats its request after one second, and then waits longer and
+     * longer. So a new attempt connects sooner when a network failure ends.
+     */
+    private static final long FIRST_ANSWER_NS = 2_000_000_000L;
 
     private enum Phase {
         PAUSED,
@@ -60,7 +65,10 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private boolean isFirstAttempt = true;
     private long attempt;
     private long resumeAtNs;
-    private long deadlineNs;
+    private long startedAtNs;
+    /** Time limit of the current attempt. */
+    private long limitNs;
+
     private @Nullable Future<InetSocketAddress> lookup;
     private @Nullable SocketChannel channel;
     /** The last failure that was logged. A repeated failure is not logged again. */
@@ -116,11 +124,11 @@ final class PeerDialer implements Consumer<SelectionKey> {
             case RESOLVING:
                 return resolve(nowNs);
             case CONNECTING, GREETING:
-                if (nowNs - deadlineNs < 0) {
+                if (nowNs - startedAtNs < limitNs) {
                     return 0;
                 }
                 counters.increment(NetworkCounter.HANDSHAKE_TIMEOUTS);
-                fail("no answer in " + settings.handshakeTimeoutNs() / 1_000_000 + " ms");
+                fail("no answer in " + limitNs / 1_000_000 + " ms");
                 return 1;
             default:
                 throw new AssertionError(phase);
@@ -134,6 +142,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
             return;
         }
         try {
+            limitNs = settings.handshakeTimeoutNs();
             if (phase == Phase.CONNECTING) {
                 if (current.finishConnect()) {
                     greet(current, key);
@@ -184,7 +193,8 @@ final class PeerDialer implements Consumer<SelectionKey> {
         channel = newChannel;
         attempt++;
         phase = Phase.CONNECTING;
-        deadlineNs = nowNs + settings.handshakeTimeoutNs();
+        startedAtNs = nowNs;
+        limitNs = Math.min(FIRST_ANSWER_NS, settings.handshakeTimeoutNs());
         PeerSockets.configure(newChannel, settings);
         final SelectionKey key = newChannel.register(selector, SelectionKey.OP_CONNECT, this);
         if (PeerSockets.connect(newChannel, address)) {

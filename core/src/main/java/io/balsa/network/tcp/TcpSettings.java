@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * @param socketSendBufferBytes SO_SNDBUF; 0 for the operating system's default, which adapts
  * @param socketReceiveBufferBytes SO_RCVBUF; 0 for the operating system's default
  * @param maxPendingHandshakes most connections whose handshake is not complete, at least 1
- * @param handshakeTimeoutNs longest time from the start of a connection to the end of its handshake
+ * @param handshakeTimeoutNs longest time from the start of a connection to the end of its handshake, which takes three round trips with TLS
  * @param reconnectMinNs shortest pause before the next attempt to connect; it doubles with each failure
  * @param reconnectMaxNs longest pause
  * @param keepAliveNs after this time without a sent message, a keep-alive is sent
@@ -34,7 +34,7 @@ public record TcpSettings(
     private static final int SEND_QUEUE_BYTES = 1024 * 1024;
     private static final int RECEIVE_BUFFER_BYTES = 256 * 1024;
     private static final int MAX_PENDING_HANDSHAKES = 16;
-    private static final long HANDSHAKE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long HANDSHAKE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long RECONNECT_MIN_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long RECONNECT_MAX_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(500);

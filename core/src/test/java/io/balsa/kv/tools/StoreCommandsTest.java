@@ -1,25 +1,26 @@
 package io.balsa.kv.tools;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.balsa.testing.Ports;
-import java.util.concurrent.CompletableFuture;
-import java.util.Arrays;
-import java.nio.file.Files;
-import java.io.OutputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.InProcessNodes;
+import io.balsa.testing.Background;
+import io.balsa.testing.Ports;
 import io.balsa.testing.Spin;
 import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Tests the commands of {@code scripts/cluster} that send requests to the store. */
@@ -134,15 +135,14 @@ class StoreCommandsTest {
             assertThat(runWithoutOutput("cas", "city", "Lisbon", "Porto")).isEqualTo(3);
             assertThat(run("get", "city")).isEqualTo("0 Porto\n");
             assertThat(runWithoutOutput("get", "city")).isEqualTo(3);
-            assertThat(runWithoutOutput("txn", "if", "city", "Lisbon", "delete", "city")).isEqualTo(1);
+            assertThat(runWithoutOutput("txn", "if", "city", "Lisbon", "delete", "city"))
+                    .isEqualTo(1);
         }
     }
 
     /** No node runs, so each command must be rejected before it connects. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock = """
+    @CsvSource(delimiter = '|', textBlock = """
             watch,--count,0                              | out of range: --count=0; use 1 or more
             watch,--count,-1                             | out of range: --count=-1
             watch,--since,-1                             | out of range: --since=-1
@@ -189,7 +189,8 @@ class StoreCommandsTest {
             assertThat(run("users", "delete", "anne")).startsWith("1 cluster users delete: no such user: anne");
             run("users", "enable");
 
-            assertThat(run("users", "put", "admin", "--password", "new", "--user", "admin:old")).startsWith("0 OK");
+            assertThat(run("users", "put", "admin", "--password", "new", "--user", "admin:old"))
+                    .startsWith("0 OK");
             assertThat(run("users", "put", "admin", "--password", "new", "--no-roles", "--user", "admin:new"))
                     .startsWith("1 cluster users put: no user could change the rights any more");
             assertThat(run("users", "delete", "admin", "--user", "admin:new"))
@@ -205,7 +206,7 @@ class StoreCommandsTest {
             addresses = nodes.clientAddresses();
             Spin.until(() -> run("lock", "job", "--", "true").startsWith("0 "));
             final Path started = folder.resolve("started");
-            final CompletableFuture<String> holder = CompletableFuture.supplyAsync(() ->
+            final CompletableFuture<String> holder = Background.supply(() ->
                     run("lock", "--ttl", "3", "job", "sh", "-c", "touch \"$0\"; sleep 600; true", started.toString()));
             Spin.until(() -> Files.exists(started));
 

@@ -299,6 +299,27 @@ class TcpHandshakeTest {
         }
     }
 
+    /** The round trip is long, or the machines are busy. */
+    @Test
+    void shouldConnectWhenTheHandshakeTakesSeconds() {
+        final long slowNs = 3_000_000_000L;
+        try (RawPeer.Listener slow = new RawPeer.Listener()) {
+            final TcpNode node2 =
+                    opened(new TcpNode(2, settings, new RecordingHandler(), slow.address(1), TcpNode.member(3)));
+            final RawPeer called = opened(slow.awaitConnection(node2));
+            final RawPeer caller = opened(RawPeer.connect(node2));
+            TcpNode.await("Hello", () -> called.receivedLength() == Handshake.HELLO_LENGTH, node2);
+            TcpNode.run(5, node2);
+
+            node2.advance(slowNs);
+            node2.step();
+
+            assertThat(node2.count(NetworkCounter.HANDSHAKE_TIMEOUTS)).isZero();
+            caller.send(RawPeer.hello(3, 2, 1));
+            TcpNode.await("a connection", () -> node2.transport().isConnected(3), node2);
+        }
+    }
+
     @Test
     void shouldTryAgainWhenTheAnswerIsInvalid() {
         try (RawPeer.Listener other = new RawPeer.Listener()) {
