@@ -34,7 +34,7 @@
         <field name="ackedSequence" id="3" type="int64" description="The client has received all replies up to this command, inclusive"/>
     </sbe:message>
     <sbe:message name="SessionOpenEntry" id="2"
-                 description="Payload of a SESSION_OPEN entry; the index of the entry is the id of the session">
+                 description="Payload of a SESSION_OPEN entry; the index of the entry is the id of the session. The owner may follow the block, see SessionOpenPayload">
         <field name="gatewayId" id="1" type="int64"
                description="Id of the gateway that received the request; a gateway gets a new id at each start"/>
         <field name="connectionId" id="2" type="int64" description="Id of the connection at that gateway"/>

@@ -4,6 +4,7 @@ import io.balsa.codec.ClientFrame;
 import io.balsa.link.MemberAddress;
 import io.balsa.link.Settings;
 import io.balsa.tls.TlsConfig;
+import io.balsa.tls.TlsMode;
 import java.nio.channels.spi.SelectorProvider;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +25,9 @@ public final class ClientConfig {
     private final List<MemberAddress> members;
     private final List<MemberAddress> readers;
     private final LocalPort[] localPorts;
+    /** Whether the certificate is not that of a node of this process. It may name a user, which only a socket proves. */
+    private final boolean hasOwnCertificate;
+
     private final long clusterId;
     private final long requestTimeoutNs;
     private final long connectTimeoutNs;
@@ -46,6 +50,8 @@ public final class ClientConfig {
         members = List.copyOf(builder.members);
         readers = List.copyOf(builder.readers);
         localPorts = builder.localPorts.toArray(LocalPort[]::new);
+        hasOwnCertificate =
+                builder.tls != null && builder.tls.mode() != TlsMode.OFF && !builder.tls.equals(builder.nodeTls);
         clusterId = builder.clusterId;
         requestTimeoutNs = nanos("requestTimeout", builder.requestTimeout);
         connectTimeoutNs = nanos("connectTimeout", builder.connectTimeout);
@@ -111,11 +117,11 @@ public final class ClientConfig {
         return readers.isEmpty() ? members : readers;
     }
 
-    /** Returns the in-memory port of the node at an address, or null if the node runs in another process. */
+    /** Returns the in-memory port of the node at an address, or null if the node must be reached through a socket. */
     @Nullable
     LocalPort localPort(final MemberAddress address) {
         for (final LocalPort port : localPorts) {
-            if (port.address().equals(address)) {
+            if (port.address().equals(address) && !hasOwnCertificate) {
                 return port;
             }
         }
@@ -204,6 +210,7 @@ public final class ClientConfig {
         private final Set<MemberAddress> members = new LinkedHashSet<>();
         private final Set<MemberAddress> readers = new LinkedHashSet<>();
         private final List<LocalPort> localPorts = new ArrayList<>();
+        private @Nullable TlsConfig nodeTls;
         private long clusterId;
         private Duration requestTimeout = Duration.ofSeconds(10);
         private Duration connectTimeout = Duration.ofMillis(500);
@@ -242,6 +249,7 @@ public final class ClientConfig {
             localPorts.add(port);
             clusterId = port.clusterId();
             tls = node.tls();
+            nodeTls = tls;
             return this;
         }
 

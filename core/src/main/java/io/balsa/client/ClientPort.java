@@ -38,6 +38,14 @@ public interface ClientPort extends AutoCloseable {
      */
     int doWork(long nowNs);
 
+    /** Sets who decides about the use of sessions. A port whose clients have no users may ignore it, as the default does. */
+    default void guardSessions(final SessionGuard guard) {}
+
+    /** Returns the user that the certificate of a connection names; empty if there is none, or if the connection is closed. */
+    default String userOf(final long connectionId) {
+        return "";
+    }
+
     /** Returns the counters of the port. */
     GatewayCounters counters();
 

@@ -2,12 +2,18 @@ package io.balsa.codec;
 
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.SessionOpenEntryDecoder;
+import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the limit for responses from a {@code SessionOpenEntry}. The limit is at the end of the entry, and entries of the first release do
- * not have it.
+ * The parts of a {@code SessionOpenEntry} that entries of the first release do not have: the limit for responses at the end of the block, and the
+ * owner of the session after it. A session without an owner has no bytes after the block.
  *
- * <p>Nodes of the first release ignore the limit and use their own settings. So a limit may take effect immediately only if all members
+ * <pre>
+ *   | message header | block ... maxResponseBytes | length, 1 byte | owner, UTF-8 ... |
+ * </pre>
+ *
+ * <p>Nodes of the first release ignore both, and use their own limit. So a limit may take effect immediately only if all members
  * support it. A {@link #conditional} limit takes effect only if the log already has a limit.
  *
  * <p>Threading: stateless.
@@ -23,7 +29,44 @@ public final class SessionOpenPayload {
      */
     public static final int FIRST_LIMIT = 64 << 10;
 
+    /** Maximum length of the name of an owner in bytes. */
+    public static final int MAX_OWNER_LENGTH = 255;
+
+    /** Length of the longest payload in bytes. */
+    public static final int MAX_LENGTH =
+            MessageHeaderDecoder.ENCODED_LENGTH + SessionOpenEntryDecoder.BLOCK_LENGTH + 1 + MAX_OWNER_LENGTH;
+
     private SessionOpenPayload() {}
+
+    /**
+     * Writes the owner after the block, and returns the offset after it.
+     *
+     * @param owner null for none; otherwise at most {@link #MAX_OWNER_LENGTH} bytes
+     */
+    public static int putOwner(final MutableDirectBuffer buffer, final int blockEnd, final @Nullable String owner) {
+        if (owner == null) {
+            return blockEnd;
+        }
+        final int length = buffer.putStringWithoutLengthUtf8(blockEnd + 1, owner);
+        buffer.putByte(blockEnd, (byte) length);
+        return blockEnd + 1 + length;
+    }
+
+    /**
+     * Returns the owner of the session, or null if it has none.
+     *
+     * @param header header of the entry, at the start of its payload
+     */
+    public static @Nullable String owner(final MessageHeaderDecoder header, final int payloadLength) {
+        final int blockEnd = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+        if (payloadLength <= blockEnd) {
+            return null;
+        }
+        final int length = header.buffer().getByte(header.offset() + blockEnd) & 0xFF;
+        return header.buffer()
+                .getStringWithoutLengthUtf8(
+                        header.offset() + blockEnd + 1, Math.min(length, payloadLength - blockEnd - 1));
+    }
 
     /** Returns the value for a limit that takes effect only if the log already has a limit. */
     public static int conditional(final int maxResponseBytes) {

@@ -5,7 +5,9 @@ import io.balsa.client.EgressRing;
 import io.balsa.client.GatewayCounters;
 import io.balsa.client.IngressRing;
 import io.balsa.client.LocalPort;
+import io.balsa.client.SessionGuard;
 import io.balsa.client.StatusSource;
+import io.balsa.tls.CertificateUser;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
 
@@ -86,6 +88,17 @@ public final class ClientGateway implements ClientPort {
     @Override
     public LocalPort localPort() {
         return localPort;
+    }
+
+    @Override
+    public void guardSessions(final SessionGuard guard) {
+        dispatcher.guardSessions(guard);
+    }
+
+    @Override
+    public String userOf(final long connectionId) {
+        final GatewayConnection connection = connections.find(connectionId);
+        return connection == null ? CertificateUser.NONE : connection.user();
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.balsa.gateway;
 import io.balsa.link.Link;
 import io.balsa.link.ReceiveBuffer;
 import io.balsa.link.SendBuffer;
+import io.balsa.link.SocketLink;
+import io.balsa.tls.CertificateUser;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -70,6 +72,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     /** Whether the client has read a part of its last messages since the previous call of {@link #waitingSinceNs(long)}. */
     private boolean readsLastMessages;
 
+    private String user = CertificateUser.NONE;
     private long sessionId;
     private long leadershipVersion;
     /** Time when bytes were last read. If reading was paused, the time when it resumed. */
@@ -98,6 +101,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         readPaused = false;
         writePending = false;
         readsLastMessages = false;
+        user = CertificateUser.NONE;
         sessionId = NO_SESSION;
         lastReadNs = nowNs;
         waitingSinceNs = nowNs;
@@ -266,6 +270,9 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     void welcome(final long currentLeadershipVersion) {
         enter(State.OPEN);
         leadershipVersion = currentLeadershipVersion;
+        if (link instanceof SocketLink socket) {
+            user = CertificateUser.of(socket.channel());
+        }
     }
 
     /** Lets the client ask for the status, within the rest of the time for its hello. */
@@ -302,6 +309,11 @@ final class GatewayConnection implements Consumer<SelectionKey> {
 
     long sessionId() {
         return sessionId;
+    }
+
+    /** Returns the user that the certificate of a welcomed client names; empty if there is none. */
+    String user() {
+        return user;
     }
 
     long id() {

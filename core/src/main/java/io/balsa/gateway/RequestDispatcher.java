@@ -3,9 +3,12 @@ package io.balsa.gateway;
 import io.balsa.client.GatewayCounters;
 import io.balsa.client.IngressRing;
 import io.balsa.client.ResponseStatus;
+import io.balsa.client.SessionGuard;
+import io.balsa.client.SessionGuard.Decision;
 import io.balsa.client.StatusSource;
 import io.balsa.codec.ClientFrame;
 import io.balsa.codec.CommandFrame;
+import io.balsa.codec.SessionOpenPayload;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.client.ChangeClusterDecoder;
 import io.balsa.codec.sbe.client.ClientHelloDecoder;
@@ -57,6 +60,7 @@ final class RequestDispatcher {
     private final ReplyWriter writer;
     private final GatewayCounters counters;
     private final RefusalLog refusalLog;
+    private SessionGuard guard = SessionGuard.NONE;
     private int statusRepliesLeft = MAX_STATUS_REPLIES_PER_CYCLE;
 
     /** Reads the headers of both schemas, which have the same layout. */
@@ -78,10 +82,7 @@ final class RequestDispatcher {
             new io.balsa.codec.sbe.entry.MessageHeaderEncoder();
     private final SessionOpenEntryEncoder sessionOpenEntry = new SessionOpenEntryEncoder();
     private final SessionCloseEntryEncoder sessionCloseEntry = new SessionCloseEntryEncoder();
-    private final UnsafeBuffer entry = new UnsafeBuffer(
-            new byte
-                    [io.balsa.codec.sbe.entry.MessageHeaderEncoder.ENCODED_LENGTH
-                            + SessionOpenEntryEncoder.BLOCK_LENGTH]);
+    private final UnsafeBuffer entry = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
 
     RequestDispatcher(
             final GatewayConfig config,
@@ -100,6 +101,10 @@ final class RequestDispatcher {
         this.writer = writer;
         this.counters = counters;
         this.refusalLog = refusalLog;
+    }
+
+    void guardSessions(final SessionGuard newGuard) {
+        guard = newGuard;
     }
 
     /** Starts a duty cycle. */
@@ -274,6 +279,15 @@ final class RequestDispatcher {
             writer.reconnect(connection, leadership.leaderId());
             return Verdict.TAKEN;
         }
+        // This comes before the route changes. Otherwise, another user would get the replies of the session.
+        final Decision decision = mayUse(connection, sessionId);
+        if (decision == Decision.LATER) {
+            return Verdict.BLOCKED;
+        }
+        if (decision == Decision.NO) {
+            writer.commandReply(connection, sessionId, sequence, ResponseStatus.SESSION_UNKNOWN.code(), NOTHING, 0, 0);
+            return Verdict.TAKEN;
+        }
         if (!routes.attach(connection, sessionId)) {
             return Verdict.TAKEN;
         }
@@ -282,6 +296,18 @@ final class RequestDispatcher {
         }
         counters.onCommand();
         return Verdict.TAKEN;
+    }
+
+    private Decision mayUse(final GatewayConnection connection, final long sessionId) {
+        if (connection.sessionId() == sessionId) {
+            return Decision.YES;
+        }
+        final Decision decision = guard.mayUse(sessionId, connection.user());
+        if (decision == Decision.NO) {
+            refusalLog.onRefused("the session does not belong to this client: sessionId=" + sessionId + ", user="
+                    + connection.user() + ", nodeId=" + config.nodeId() + "; the client must open a new session");
+        }
+        return decision;
     }
 
     private Verdict onQuery(
@@ -320,6 +346,10 @@ final class RequestDispatcher {
         if (!leadership.covers(connection)) {
             return notLeader(connection, correlationId);
         }
+        final String owner = guard.ownerFor(connection.user());
+        if (owner != null && !guard.canOpenOwned()) {
+            return Verdict.BLOCKED;
+        }
         sessionOpenEntry
                 .wrapAndApplyHeader(entry, 0, entryHeader)
                 .gatewayId(config.gatewayId())
@@ -329,7 +359,8 @@ final class RequestDispatcher {
                 .maxSessions(config.maxSessions())
                 .maxReplyBytes(config.maxReplyBytes())
                 .maxResponseBytes(config.maxResponseBytes());
-        return ingress.offerSessionOpen(connection.id(), correlationId, entry, 0, sessionOpenEntry.limit())
+        final int length = SessionOpenPayload.putOwner(entry, sessionOpenEntry.limit(), owner);
+        return ingress.offerSessionOpen(connection.id(), correlationId, entry, 0, length)
                 ? Verdict.TAKEN
                 : Verdict.BLOCKED;
     }
@@ -339,6 +370,14 @@ final class RequestDispatcher {
         final long correlationId = sessionClose.correlationId();
         if (!leadership.covers(connection)) {
             return notLeader(connection, correlationId);
+        }
+        final Decision decision = mayUse(connection, sessionClose.sessionId());
+        if (decision == Decision.LATER) {
+            return Verdict.BLOCKED;
+        }
+        if (decision == Decision.NO) {
+            writer.reply(connection, correlationId, ResponseStatus.SESSION_UNKNOWN.code(), NOTHING, 0, 0);
+            return Verdict.TAKEN;
         }
         sessionCloseEntry
                 .wrapAndApplyHeader(entry, 0, entryHeader)

@@ -48,10 +48,11 @@ final class KvAccess {
     /**
      * Unwraps the current request if it contains a token, and decides whether it may be executed.
      *
+     * @param certified the user in the client's certificate, who counts if there is no token; may be empty
      * @param version of commands in force
      * @return {@link KvStatus#OK} or the reason why not
      */
-    KvStatus admit(final int version, final long nowMs, final boolean isQuery) {
+    KvStatus admit(final String certified, final int version, final long nowMs, final boolean isQuery) {
         final boolean hasToken = request.operation() == KvRequestLayout.AS_USER;
         if (!hasToken && !rights.isEnabled()) {
             return KvStatus.OK;
@@ -59,7 +60,7 @@ final class KvAccess {
         if (!hasToken) {
             return request.operation() == KvRequestLayout.LOGIN || request.operation() == KvRequestLayout.SALT
                     ? KvStatus.OK
-                    : KvStatus.USER_REQUIRED;
+                    : admit(certified);
         }
         final byte[] token = new byte[request.keyLength()];
         request.buffer().getBytes(request.keyOffset(), token);
@@ -80,12 +81,29 @@ final class KvAccess {
         return permits.allows(rights, user) ? KvStatus.OK : KvStatus.PERMISSION_DENIED;
     }
 
-    /** Checks a token for the administration of the cluster. Only users that may do everything may also administer it. */
-    void checkAdministrator(final byte[] token, final long nowMs) {
+    private KvStatus admit(final String certified) {
+        if (!isUser(certified)) {
+            return KvStatus.USER_REQUIRED;
+        }
+        return permits.allows(rights, certified) ? KvStatus.OK : KvStatus.PERMISSION_DENIED;
+    }
+
+    private boolean isUser(final String name) {
+        return !name.isEmpty() && rights.users().containsKey(name);
+    }
+
+    /** Returns the user with a token, or null if the token is not valid. */
+    @Nullable
+    String userOf(final byte[] token, final long nowMs) {
+        return tokens.userOf(token, nowMs);
+    }
+
+    /** Checks a token or a certified user for the administration of the cluster. Only users that may do everything may also administer it. */
+    void checkAdministrator(final String certified, final byte[] token, final long nowMs) {
         if (!rights.isEnabled()) {
             return;
         }
-        final String user = tokens.userOf(token, nowMs);
+        final String user = token.length == 0 && isUser(certified) ? certified : tokens.userOf(token, nowMs);
         if (user == null) {
             throw new CommandRejectedException(
                     "administration needs a user with the role " + KvRights.ROOT + "; log in, see --user");

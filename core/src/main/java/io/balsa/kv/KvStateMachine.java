@@ -82,10 +82,15 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     @Override
+    public int usersSince() {
+        return KvRequestLayout.REVISIONS_SINCE;
+    }
+
+    @Override
     public void apply(final CommittedCommand command, final ResponseWriter response) {
         KvStatus status = request.wrap(command.buffer(), command.offset(), command.length(), command.version());
         if (status == KvStatus.OK) {
-            status = parts.access.admit(command.version(), command.timeMs(), false);
+            status = parts.access.admit(command.user(), command.version(), command.timeMs(), false);
         }
         if (status != KvStatus.OK) {
             KvKeys.answer(response, status, 0, 0, 0);
@@ -153,10 +158,20 @@ public final class KvStateMachine implements TimedStateMachine {
 
     @Override
     public void query(final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {
+        query("", query, offset, length, response);
+    }
+
+    @Override
+    public void query(
+            final String user,
+            final DirectBuffer query,
+            final int offset,
+            final int length,
+            final ResponseWriter response) {
         KvStatus status = request.wrap(query, offset, length);
         if (status == KvStatus.OK) {
             final long nowMs = timers == null ? 0 : timers.timeMs();
-            status = parts.access.admit(KvRequestLayout.COMMAND_VERSION, nowMs, true);
+            status = parts.access.admit(user, KvRequestLayout.COMMAND_VERSION, nowMs, true);
         }
         if (status != KvStatus.OK) {
             KvKeys.answer(response, status);
@@ -168,7 +183,18 @@ public final class KvStateMachine implements TimedStateMachine {
     /** {@inheritDoc} The credentials are the token of a login, see {@link KvLogin#token}. */
     @Override
     public void checkAdministrator(final byte[] credentials) {
-        parts.access.checkAdministrator(credentials, timers == null ? 0 : timers.timeMs());
+        checkAdministrator("", credentials);
+    }
+
+    /** {@inheritDoc} The user counts only without credentials. */
+    @Override
+    public void checkAdministrator(final String user, final byte[] credentials) {
+        parts.access.checkAdministrator(user, credentials, timers == null ? 0 : timers.timeMs());
+    }
+
+    /** Returns the current parts. A snapshot replaces them. */
+    KvParts parts() {
+        return parts;
     }
 
     /** Returns the number of keys. */

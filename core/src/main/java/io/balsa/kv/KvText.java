@@ -20,6 +20,14 @@ public final class KvText {
         if (request.wrap(source, offset, length) != KvStatus.OK) {
             return bytes(source, offset, length);
         }
+        if (request.operation() != KvRequestLayout.AS_USER) {
+            return text(request);
+        }
+        final boolean isValid = request.wrap(source, request.valueOffset(), request.valueLength()) == KvStatus.OK;
+        return isValid ? "AS USER " + text(request) : "AS USER";
+    }
+
+    private static String text(final KvRequest request) {
         final DirectBuffer buffer = request.buffer();
         final String key = bytes(buffer, request.keyOffset(), request.keyLength());
         final String value = bytes(buffer, request.valueOffset(), request.valueLength());
@@ -34,7 +42,7 @@ public final class KvText {
                 "CAS " + key + " " + bytes(buffer, request.expectedOffset(), request.expectedLength()) + " " + value;
             // Tokens and passwords are secret.
             case KvRequestLayout.AS_USER -> "AS USER";
-            case KvRequestLayout.LOGIN -> "LOGIN";
+            case KvRequestLayout.LOGIN -> "LOGIN " + name(loginName(request));
             case KvRequestLayout.CHANGE_RIGHTS -> "CHANGE RIGHTS";
             case KvRequestLayout.TRANSACTION -> "TRANSACTION " + value;
             case KvRequestLayout.COMPACT -> "COMPACT revision=" + request.argument();
@@ -42,6 +50,16 @@ public final class KvText {
                 "LIMIT HISTORY " + KvHistory.limits(request.buffer(), request.valueOffset());
             default -> "operation=" + request.operation() + " " + key;
         };
+    }
+
+    /** Returns the name of a user without characters that could forge a line. */
+    public static String name(final String user) {
+        return user.replaceAll("\\p{Cc}", "?");
+    }
+
+    private static String loginName(final KvRequest login) {
+        final int skipped = KvLogin.TOKEN_LENGTH + KvPassword.KEY_LENGTH;
+        return login.buffer().getStringWithoutLengthUtf8(login.valueOffset() + skipped, login.valueLength() - skipped);
     }
 
     /** Returns the first bytes as quoted text, or as hexadecimal digits if they are not UTF-8 or contain control characters. */

@@ -26,6 +26,11 @@ public final class SocketLink implements Link {
         interest = key.interestOps();
     }
 
+    /** Returns the socket. */
+    public SocketChannel channel() {
+        return channel;
+    }
+
     @Override
     public int read(final ByteBuffer target) throws IOException {
         return channel.read(target);

@@ -57,7 +57,7 @@ final class ChangeRequests {
             final int operation,
             final int targetId,
             final byte[] credentials) {
-        final Outcome refusal = refusal(credentials);
+        final Outcome refusal = refusal(connectionId, credentials);
         waiting.add(new Waiting(
                 connectionId,
                 correlationId,
@@ -67,14 +67,14 @@ final class ChangeRequests {
     }
 
     /** Returns how to reject a client that may not administer the cluster, or null. A node that is not the leader rejects all requests anyway. */
-    private @Nullable Outcome refusal(final byte[] credentials) {
+    private @Nullable Outcome refusal(final long connectionId, final byte[] credentials) {
         if (!raft.isLeader()) {
             return null;
         }
         if (!administrators.isPossible()) {
             return new Outcome(ResponseStatus.CHANGE_DELAYED, "the node is loading a snapshot");
         }
-        final String reason = administrators.whyNot(credentials);
+        final String reason = administrators.whyNot(connectionId, credentials);
         if (reason == null) {
             return null;
         }

@@ -59,8 +59,7 @@ final class ClientRequests implements IngressHandler {
     private final CommandOrder order = new CommandOrder();
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
-    private final UnsafeBuffer sessionOpen =
-            new UnsafeBuffer(new byte[MessageHeaderDecoder.ENCODED_LENGTH + SessionOpenEntryDecoder.BLOCK_LENGTH]);
+    private final UnsafeBuffer sessionOpen = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
     private boolean closing;
     private boolean diskFull;
     /** Length of the longest frame that did not fit since the disk became full. */

@@ -75,6 +75,11 @@ final class CommandVersions {
                 && (raisedTerm != raft.term() || apply.appliedIndex() >= raisedIndex);
     }
 
+    /** Returns whether the active version stays as it is, until a member connects or is upgraded. */
+    boolean isSettled() {
+        return isInForceKnown() && newestOfAllMembers() <= apply.commandVersion();
+    }
+
     private int newestOfAllMembers() {
         final Membership members = raft.membership();
         int newest = ownVersion;

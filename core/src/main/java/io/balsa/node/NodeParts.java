@@ -287,8 +287,10 @@ final class NodeParts implements AutoCloseable {
     }
 
     private CommandVersions commandVersions() {
-        return new CommandVersions(
+        final CommandVersions versions = new CommandVersions(
                 config.nodeId(), newestCommandVersion, raft, recovery.log(), transport, peerIndexes, apply);
+        SessionOwners.connect(config, clientPort, apply, recovery.log(), versions);
+        return versions;
     }
 
     private LeaderClock clock(

@@ -107,7 +107,7 @@ final class SnapshotReads implements Agent {
     /** Sends a part, or the reason why the client may not have it. */
     private boolean isAnswered(final Answer answer, final AdministratorCheck administrators) {
         final Request request = answer.request();
-        final String refusal = administrators.whyNot(request.credentials());
+        final String refusal = administrators.whyNot(request.connectionId(), request.credentials());
         return refusal == null
                 ? isSent(answer)
                 : egress.offerText(

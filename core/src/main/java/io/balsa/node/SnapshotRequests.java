@@ -111,7 +111,7 @@ final class SnapshotRequests {
         }
         final byte[] credentials = new byte[pending.length()];
         pending.buffer().getBytes(pending.offset(), credentials);
-        final String refusal = administrators.whyNot(credentials);
+        final String refusal = administrators.whyNot(pending.connectionId(), credentials);
         if (refusal != null) {
             return egress.offerText(
                     pending.connectionId(), pending.correlationId(), ResponseStatus.CHANGE_REFUSED, refusal);

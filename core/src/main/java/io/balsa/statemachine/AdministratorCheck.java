@@ -35,9 +35,9 @@ public final class AdministratorCheck {
      *
      * @param credentials what the client has sent to prove who it is
      */
-    public @Nullable String whyNot(final byte[] credentials) {
+    public @Nullable String whyNot(final long connectionId, final byte[] credentials) {
         try {
-            stateMachine.checkAdministrator(credentials);
+            stateMachine.checkAdministrator(apply.users().ofConnection(connectionId), credentials);
             return null;
         } catch (final CommandRejectedException e) {
             return String.valueOf(e.getMessage());

@@ -43,13 +43,14 @@ public final class ApplyAgent implements Agent {
 
     private final ResponseBuffer response;
     private final PendingReply reply;
-    private final EntryCommand command = new EntryCommand();
+    private final EntryCommand command;
     private final MachineCalls calls;
     private final StateHashes hashes;
     private final QueryRunner queries;
     private final CommandVersion version;
     private final ReplicatedClock clock;
     private final SessionEntries sessionEntries;
+    private final SessionUsers users;
     private final SessionCalls sessionCalls;
     private final SessionEvents events;
     private final EventSender eventSender;
@@ -88,11 +89,7 @@ public final class ApplyAgent implements Agent {
             final long gatewayId,
             final int batchLimit,
             final int maxResponseLength) {
-        if (maxResponseLength > egress.maxResponseBytes()) {
-            throw new IllegalArgumentException("maximum response does not fit into the egress ring: maxResponseLength="
-                    + maxResponseLength + ", ring takes=" + egress.maxResponseBytes()
-                    + "; increase the ring or decrease the maximum response");
-        }
+        PendingReply.requireFit(maxResponseLength, egress);
         this.cursor = cursor;
         this.stateMachine = stateMachine;
         calls = new MachineCalls(stateMachine);
@@ -109,10 +106,12 @@ public final class ApplyAgent implements Agent {
         maxSendLength = egress.maxResponseBytes();
         response = new ResponseBuffer(maxResponseLength);
         reply = new PendingReply(egress, response.bytes(), gatewayId);
-        sessionEntries = new SessionEntries(sessions, reply, gatewayId);
+        command = new EntryCommand(sessions);
+        users = new SessionUsers(stateMachine.usersSince(), version, sessions);
+        sessionEntries = new SessionEntries(sessions, users, reply, gatewayId);
         eventSender = new EventSender(
                 sessions, events, egress, stateMachine instanceof SessionStateMachine ? maxResponseLength : 0);
-        queries = new QueryRunner(reads, calls, response, reply, eventSender, maxResponseLength);
+        queries = new QueryRunner(reads, calls, response, reply, eventSender, users, maxResponseLength);
     }
 
     @Override
@@ -187,6 +186,11 @@ public final class ApplyAgent implements Agent {
     /** Returns the hashes of the state at some indexes. Threading: the thread that runs the agent. */
     public StateHashes hashes() {
         return hashes;
+    }
+
+    /** Returns the users of sessions and connections. */
+    public SessionUsers users() {
+        return users;
     }
 
     /** Returns the check of clients that want to administer the cluster. */
@@ -400,7 +404,9 @@ public final class ApplyAgent implements Agent {
 
     private void applyEntry() {
         try {
-            checkIndex();
+            if (cursor.index() != appliedIndex.getPlain() + 1) {
+                throw new IllegalStateException("entry out of order: appliedIndex=" + appliedIndex.getPlain());
+            }
             switch (cursor.type()) {
                 case EntryType.COMMAND -> applyCommand();
                 case EntryType.SESSION_OPEN -> sessionEntries.open(cursor, responding);
@@ -428,13 +434,6 @@ public final class ApplyAgent implements Agent {
             appliedIndex.setRelease(cursor.index());
         } catch (final Throwable e) {
             throw failed(FailedEntry.text(cursor), FailedEntry.advice(e), e);
-        }
-    }
-
-    /** Checks the order of entries. In another order, the state would differ from the other replicas. */
-    private void checkIndex() {
-        if (cursor.index() != appliedIndex.getPlain() + 1) {
-            throw new IllegalStateException("entry out of order: appliedIndex=" + appliedIndex.getPlain());
         }
     }
 

@@ -17,6 +17,14 @@ public interface CommittedCommand {
     long sessionId();
 
     /**
+     * Returns the user of the session: the common name in the certificate of the client that opened it. It is the same on all nodes. It is empty
+     * if the client had no such name, or if the state machine does not know users; see {@link StateMachine#usersSince}.
+     */
+    default String user() {
+        return "";
+    }
+
+    /**
      * Returns the command version that is active at this position of the log. It is the same on all nodes; see
      * {@link StateMachine#commandVersion}.
      */

@@ -11,11 +11,16 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class EntryCommand implements CommittedCommand {
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private final SessionTable sessions;
     private long index;
     private long term;
     private long sessionId;
     private int version;
     private long timeMs;
+
+    EntryCommand(final SessionTable sessions) {
+        this.sessions = sessions;
+    }
 
     /** Sets the command. */
     void wrap(
@@ -55,6 +60,12 @@ final class EntryCommand implements CommittedCommand {
     @Override
     public long sessionId() {
         return sessionId;
+    }
+
+    @Override
+    public String user() {
+        final String owner = sessions.ownerOf(sessionId);
+        return owner == null ? "" : owner;
     }
 
     @Override

@@ -151,6 +151,7 @@ final class MachineCalls {
 
     /** Executes a query. {@code response} must be open. It contains the reason if the status is {@link ResponseStatus#QUERY_FAILED}. */
     ResponseStatus query(
+            final String user,
             final DirectBuffer buffer,
             final int offset,
             final int length,
@@ -158,7 +159,7 @@ final class MachineCalls {
             final long appliedIndex) {
         question.wrap(buffer, offset, length);
         try {
-            stateMachine.query(question, 0, length, response);
+            stateMachine.query(user, question, 0, length, response);
             return response.status();
         } catch (final CommandRejectedException e) {
             response.explain(String.valueOf(e.getMessage()));

@@ -89,4 +89,13 @@ final class PendingReply {
         }
         return sent;
     }
+
+    /** @throws IllegalArgumentException if a response of this length could never be sent */
+    static void requireFit(final int maxResponseLength, final EgressRing egress) {
+        if (maxResponseLength > egress.maxResponseBytes()) {
+            throw new IllegalArgumentException("maximum response does not fit into the egress ring: maxResponseLength="
+                    + maxResponseLength + ", ring takes=" + egress.maxResponseBytes()
+                    + "; increase the ring or decrease the maximum response");
+        }
+    }
 }

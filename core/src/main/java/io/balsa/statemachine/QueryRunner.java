@@ -16,6 +16,7 @@ final class QueryRunner {
     private final ResponseBuffer response;
     private final PendingReply reply;
     private final EventSender events;
+    private final SessionUsers users;
     private final int maxResponseLength;
     private final AtomicLong count = new AtomicLong();
     /** Whether {@link #answer} was called since the last {@link #run}. */
@@ -27,12 +28,14 @@ final class QueryRunner {
             final ResponseBuffer response,
             final PendingReply reply,
             final EventSender events,
+            final SessionUsers users,
             final int maxResponseLength) {
         this.reads = reads;
         this.calls = calls;
         this.response = response;
         this.reply = reply;
         this.events = events;
+        this.users = users;
         this.maxResponseLength = maxResponseLength;
     }
 
@@ -54,9 +57,7 @@ final class QueryRunner {
             if (reads.isRefused()) {
                 refuse();
             } else if (reads.isEventRequest()) {
-                final long sessionId = reads.buffer().getLong(reads.offset(), ByteOrder.LITTLE_ENDIAN);
-                final long afterNumber = reads.buffer().getLong(reads.offset() + Long.BYTES, ByteOrder.LITTLE_ENDIAN);
-                events.ask(reads.connectionId(), reads.correlationId(), sessionId, afterNumber);
+                askForEvents();
             } else {
                 execute(
                         appliedIndex,
@@ -70,6 +71,16 @@ final class QueryRunner {
             limit.onDone();
         }
         return limit.count();
+    }
+
+    private void askForEvents() {
+        final long sessionId = reads.buffer().getLong(reads.offset(), ByteOrder.LITTLE_ENDIAN);
+        final long afterNumber = reads.buffer().getLong(reads.offset() + Long.BYTES, ByteOrder.LITTLE_ENDIAN);
+        if (users.mayUse(sessionId, users.ofConnection(reads.connectionId()))) {
+            events.ask(reads.connectionId(), reads.correlationId(), sessionId, afterNumber);
+        } else {
+            reply.request(reads.connectionId(), reads.correlationId(), ResponseStatus.SESSION_UNKNOWN, 0);
+        }
     }
 
     private void refuse() {
@@ -116,7 +127,8 @@ final class QueryRunner {
             final int offset,
             final int length) {
         response.open(maxResponseLength);
-        final ResponseStatus status = calls.query(buffer, offset, length, response, appliedIndex);
+        final ResponseStatus status =
+                calls.query(users.ofConnection(connectionId), buffer, offset, length, response, appliedIndex);
         response.seal();
         count.setRelease(count.getPlain() + 1);
         reply.request(connectionId, correlationId, status, response.sendLength());

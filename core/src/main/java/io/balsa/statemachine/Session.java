@@ -1,6 +1,7 @@
 package io.balsa.statemachine;
 
 import org.agrona.BitUtil;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one client session on a replica: the applied commands and their replies.
@@ -23,6 +24,9 @@ final class Session {
 
     private long id;
     private int window;
+    /** See {@link SessionUsers}. */
+    private @Nullable String owner;
+
     private long ackedSequence;
     /** Highest applied sequence number. There are no replies after it. */
     private long newestSequence;
@@ -42,6 +46,7 @@ final class Session {
         }
         id = sessionId;
         window = sessionWindow;
+        owner = null;
         mask = replies.length - 1;
         ackedSequence = 0;
         newestSequence = 0;
@@ -49,6 +54,15 @@ final class Session {
 
     long id() {
         return id;
+    }
+
+    @Nullable
+    String owner() {
+        return owner;
+    }
+
+    void owner(final @Nullable String name) {
+        owner = name;
     }
 
     int window() {
@@ -128,6 +142,9 @@ final class Session {
     /** Returns {@code seed} with the state of this session mixed in, in the order of sequence numbers. */
     long hash(final long seed, final ReplyStore store) {
         long hash = StateHash.mix(StateHash.mix(StateHash.mix(seed, id), window), ackedSequence);
+        if (owner != null) {
+            hash = StateHash.mix(hash, owner.hashCode());
+        }
         final long count = newestSequence - ackedSequence;
         for (int i = 1; i <= count; i++) {
             final int reply = reply(ackedSequence + i);

@@ -14,6 +14,7 @@ import io.balsa.log.LogCursor;
  */
 final class SessionEntries {
     private final SessionTable sessions;
+    private final SessionUsers users;
     private final PendingReply reply;
     private final long gatewayId;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -21,8 +22,10 @@ final class SessionEntries {
     private final SessionCloseEntryDecoder closeEntry = new SessionCloseEntryDecoder();
 
     /** @param gatewayId id of this node's gateway, which identifies the requests that came to this node */
-    SessionEntries(final SessionTable sessions, final PendingReply reply, final long gatewayId) {
+    SessionEntries(
+            final SessionTable sessions, final SessionUsers users, final PendingReply reply, final long gatewayId) {
         this.sessions = sessions;
+        this.users = users;
         this.reply = reply;
         this.gatewayId = gatewayId;
     }
@@ -40,6 +43,9 @@ final class SessionEntries {
         final long sessionId = cursor.index();
         final int window =
                 sessions.open(sessionId, openEntry.window(), openEntry.maxSessions(), openEntry.maxReplyBytes());
+        if (users.areActive()) {
+            sessions.own(sessionId, SessionOpenPayload.owner(header, cursor.payloadLength()));
+        }
         sessions.limitResponses(SessionOpenPayload.maxResponseBytes(header, openEntry));
         if (isResponding && openEntry.gatewayId() == gatewayId) {
             reply.sessionOpened(openEntry.connectionId(), openEntry.correlationId(), sessionId, window);

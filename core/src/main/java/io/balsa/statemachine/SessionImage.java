@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -54,6 +55,7 @@ final class SessionImage implements AutoCloseable {
     static SessionImage of(final SessionTable table, final SessionEvents events) {
         final SessionImage image = new SessionImage();
         EventImage.add(events, image);
+        OwnerImage.add(table, image);
         image.scratch.putInt(0, table.sessionCount(), ORDER);
         image.scratch.putInt(4, table.maxSessions(), ORDER);
         image.scratch.putLong(8, table.maxReplyBytes(), ORDER);
@@ -140,6 +142,7 @@ final class SessionImage implements AutoCloseable {
             EventImage.load(source, head, events);
             read(source, head, HEADER_LENGTH);
         }
+        final Map<Long, String> owners = OwnerImage.load(source, head);
         final int sessionCount = head.getInt(0, ORDER);
         table.restart(head.getInt(4, ORDER), head.getLong(8, ORDER));
         for (int i = 0; i < sessionCount; i++) {
@@ -147,6 +150,7 @@ final class SessionImage implements AutoCloseable {
             loadSession(source, table, head);
         }
         require(table.sessionCount() == sessionCount, "sessionCount", sessionCount);
+        owners.forEach(table::own);
     }
 
     private static void loadSession(final SnapshotSource source, final SessionTable table, final UnsafeBuffer head) {

@@ -203,6 +203,21 @@ public final class SessionTable {
         return sessionById.containsKey(sessionId);
     }
 
+    /** Sets the owner of a session, if it is open. */
+    void own(final long sessionId, final @Nullable String owner) {
+        final Session session = sessionById.get(sessionId);
+        if (session != null) {
+            session.owner(owner);
+        }
+    }
+
+    /** Returns the owner of a session, or null if it has none or is not open. */
+    @Nullable
+    String ownerOf(final long sessionId) {
+        final Session session = sessionById.get(sessionId);
+        return session == null ? null : session.owner();
+    }
+
     /** Returns the number of open sessions. */
     public int sessionCount() {
         return sessionById.size();

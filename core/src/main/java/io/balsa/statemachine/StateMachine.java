@@ -35,6 +35,9 @@ public interface StateMachine extends AutoCloseable {
     /** Highest possible command version. */
     int MAX_COMMAND_VERSION = 65_534;
 
+    /** Result of {@link #usersSince} for a state machine that does not know users. */
+    int NO_USERS = Integer.MAX_VALUE;
+
     /**
      * Returns the newest command version that this state machine can apply. The first build has version 0, which is the default. Increase
      * it in each build that applies any command differently, or knows a new one.
@@ -48,6 +51,17 @@ public interface StateMachine extends AutoCloseable {
      */
     default int commandVersion() {
         return 0;
+    }
+
+    /**
+     * Returns the command version since which sessions have users, see {@link CommittedCommand#user}. Only clients with the same user can then
+     * continue or close a session, or receive its events.
+     *
+     * <p>Return 0 in a new service. If an earlier build did not know users, return the new {@link #commandVersion}: sessions that are opened
+     * before it is active have no user. The default is {@link #NO_USERS}.
+     */
+    default int usersSince() {
+        return NO_USERS;
     }
 
     /**
@@ -95,6 +109,20 @@ public interface StateMachine extends AutoCloseable {
     void query(DirectBuffer query, int offset, int length, ResponseWriter response);
 
     /**
+     * Executes a query of a user. The node calls this method, and the default ignores the user.
+     *
+     * @param user the common name in the certificate of the client; empty if there is none
+     */
+    default void query(
+            final String user,
+            final DirectBuffer query,
+            final int offset,
+            final int length,
+            final ResponseWriter response) {
+        query(query, offset, length, response);
+    }
+
+    /**
      * Checks whether a client may administer the cluster: change its members or its leader, and copy the whole state with a snapshot. A state
      * machine that knows users implements this. By default, every client may.
      *
@@ -105,6 +133,15 @@ public interface StateMachine extends AutoCloseable {
      * @throws CommandRejectedException if the client may not; it gets the message
      */
     default void checkAdministrator(final byte[] credentials) {}
+
+    /**
+     * Checks whether a user may administer the cluster. The node calls this method, and the default ignores the user.
+     *
+     * @param user the common name in the certificate of the client; empty if there is none
+     */
+    default void checkAdministrator(final String user, final byte[] credentials) {
+        checkAdministrator(credentials);
+    }
 
     /**
      * Returns a hash of the whole state, to compare replicas. It must be equal on all nodes that have applied the same commands. The method

@@ -5,6 +5,7 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,12 +17,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeCertificate {
     private static final int URI = 6;
+    private static final String PREFIX = "urn:balsa:";
 
     private NodeCertificate() {}
 
     /** Returns the name that the certificate of a node must contain. */
     public static String name(final long clusterId, final int nodeId) {
-        return "urn:balsa:" + clusterId + ":" + nodeId;
+        return PREFIX + clusterId + ":" + nodeId;
     }
 
     /**
@@ -39,19 +41,25 @@ public final class NodeCertificate {
             return null;
         }
         final String name = name(clusterId, nodeId);
-        return hasName(certificate, name)
+        return hasName(certificate, name::equals)
                 ? null
                 : "the certificate does not belong to this node: needed=" + name + ", subject="
                         + certificate.getSubjectX500Principal() + "; add the name as a URI to its subject"
                         + " alternative names, or check which certificate the node uses";
     }
 
-    private static boolean hasName(final X509Certificate certificate, final String name) {
+    /** Returns whether a certificate names any node of any cluster. */
+    static boolean isOfNode(final X509Certificate certificate) {
+        return hasName(certificate, name -> name.startsWith(PREFIX));
+    }
+
+    private static boolean hasName(final X509Certificate certificate, final Predicate<String> isWanted) {
         try {
             final Collection<List<?>> names = certificate.getSubjectAlternativeNames();
             return names != null
                     && names.stream()
-                            .anyMatch(entry -> Integer.valueOf(URI).equals(entry.get(0)) && name.equals(entry.get(1)));
+                            .anyMatch(entry -> Integer.valueOf(URI).equals(entry.get(0))
+                                    && isWanted.test(String.valueOf(entry.get(1))));
         } catch (final CertificateParsingException e) {
             return false;
         }

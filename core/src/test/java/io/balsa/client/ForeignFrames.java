@@ -32,6 +32,11 @@ public final class ForeignFrames {
         return frame(out -> new RequestEncoder().sessionClose(out, correlationId, sessionId));
     }
 
+    /** Asks for all events of a session. */
+    public static byte[] receiveEvents(final long sessionId) {
+        return frame(out -> new RequestEncoder().receiveEvents(out, 1, sessionId, 0));
+    }
+
     /** Returns a command from a client that has no results yet. */
     public static byte[] command(final long sessionId, final long sequence, final String command) {
         final UnsafeBuffer bytes = new UnsafeBuffer(FakeCluster.bytes(command));

@@ -47,7 +47,9 @@ final class EntryText {
                     yield KvText.bytes(buffer, offset, length);
                 }
                 open.wrapAndApplyHeader(buffer, offset, header);
-                yield "window=" + open.window() + " maxSessions=" + open.maxSessions();
+                final String owner = SessionOpenPayload.owner(header, length);
+                yield "window=" + open.window() + " maxSessions=" + open.maxSessions()
+                        + (owner == null || owner.isEmpty() ? "" : " user=" + KvText.name(owner));
             }
             case EntryType.SESSION_CLOSE -> {
                 if (length < HEADER_LENGTH + SessionCloseEntryDecoder.BLOCK_LENGTH) {

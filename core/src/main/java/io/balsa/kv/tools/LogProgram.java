@@ -46,7 +46,7 @@ public final class LogProgram {
     @Option(
             names = "--json",
             scope = ScopeType.INHERIT,
-            description = "Print a JSON object; dump prints one per entry and line.")
+            description = "Print a JSON object; dump and who print one per line.")
     private boolean asJson;
 
     private LogProgram(final PrintStream out, final NanoClock clock) {
@@ -121,6 +121,17 @@ public final class LogProgram {
         dump.print(disk, requireDirectory(directory), fromIndex, toIndex);
         if (dump.hasMore()) {
             spec.commandLine().getErr().println("there are more entries; print them with --from or --limit");
+        }
+        return CommandLine.ExitCode.OK;
+    }
+
+    @Command(description = "Show who has changed a key of the store: index, time, user and request.")
+    int who(
+            @Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory,
+            @Parameters(paramLabel = "KEY", description = "The key.") final String key) {
+        final String note = new KeyChanges(out, asJson).print(disk, requireDirectory(directory), key, newProgress());
+        if (note != null) {
+            spec.commandLine().getErr().println(note);
         }
         return CommandLine.ExitCode.OK;
     }

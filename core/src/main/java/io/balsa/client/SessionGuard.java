@@ -1,0 +1,49 @@
+package io.balsa.client;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps clients out of the sessions of other users. A {@link ClientPort} asks it before a connection opens a session, and before it uses one
+ * for the first time.
+ *
+ * <p>A user is the name in the certificate of a connection, and empty without one. Threading: the node's duty cycle.
+ */
+public interface SessionGuard {
+    /** Lets every client use every session. */
+    SessionGuard NONE = new SessionGuard() {
+        @Override
+        public @Nullable String ownerFor(final String user) {
+            return null;
+        }
+
+        @Override
+        public boolean canOpenOwned() {
+            return true;
+        }
+
+        @Override
+        public Decision mayUse(final long sessionId, final String user) {
+            return Decision.YES;
+        }
+    };
+
+    /** Whether a client may use a session. */
+    enum Decision {
+        /** It may, for as long as the session is open. */
+        YES,
+        /** The session is not its own. */
+        NO,
+        /** The node must first apply the entry that opens the session. */
+        LATER
+    }
+
+    /** Returns the owner for the entry that opens a session of this user, or null if the session has no owner. */
+    @Nullable
+    String ownerFor(String user);
+
+    /** Returns false if a session with an owner must wait, because owners are about to take effect. */
+    boolean canOpenOwned();
+
+    /** Decides whether a user may send commands in a session, or close it. */
+    Decision mayUse(long sessionId, String user);
+}

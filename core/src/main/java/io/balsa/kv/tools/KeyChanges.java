@@ -1,0 +1,78 @@
+package io.balsa.kv.tools;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.balsa.disk.Disk;
+import io.balsa.kv.KvAudit;
+import io.balsa.kv.KvText;
+import io.balsa.node.LogHistory;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prints who has changed a key, oldest change first.
+ *
+ * <p>Threading: one owner.
+ */
+final class KeyChanges {
+    private static final String ROW = "%12s  %-24s  %-6s  %-16s  %-11s  %s";
+
+    private final PrintStream out;
+    private final boolean asJson;
+    private long printed;
+
+    KeyChanges(final PrintStream out, final boolean asJson) {
+        this.out = out;
+        this.asJson = asJson;
+    }
+
+    /** Prints the changes. Returns a note about what the log does not show, or null. */
+    @Nullable
+    String print(final Disk disk, final Path directory, final String key, final LongConsumer progress) {
+        final KvAudit audit = new KvAudit(key.getBytes(UTF_8), this::print);
+        final long baseIndex = LogHistory.replay(disk, directory, audit, progress);
+        if (baseIndex == 0) {
+            return printed == 0 ? "no entry of the log has changed this key" : null;
+        }
+        return "changes up to index " + baseIndex + " are only in a snapshot, without their users"
+                + (audit.indexInSnapshot() < 0 ? "" : ": last change of this key=" + audit.indexInSnapshot())
+                + "; to keep a longer log, increase snapshot.retained";
+    }
+
+    private void print(final KvAudit.Change change) {
+        final String time = change.timeMs() == 0
+                ? null
+                : Instant.ofEpochMilli(change.timeMs()).toString();
+        final String kind = change.isDelete() ? "delete" : "put";
+        final String proof = change.proof().name().toLowerCase(Locale.ROOT);
+        final boolean isCommand = change.proof() != KvAudit.Proof.EXPIRY;
+        if (asJson) {
+            out.println(Json.line(Json.object()
+                    .put("index", isCommand ? Long.valueOf(change.index()) : null)
+                    .put("time", time)
+                    .put("change", kind)
+                    .put("user", change.user().isEmpty() ? null : change.user())
+                    .put("by", proof)
+                    .put("session", isCommand ? Long.valueOf(change.sessionId()) : null)
+                    .put("request", change.request())));
+        } else {
+            if (printed == 0) {
+                out.println(String.format(ROW, "index", "time", "change", "user", "by", "request"));
+            }
+            out.println(String.format(
+                            ROW,
+                            isCommand ? change.index() : "-",
+                            time == null ? "-" : time,
+                            kind,
+                            change.user().isEmpty() ? "-" : KvText.name(change.user()),
+                            proof,
+                            change.request())
+                    .stripTrailing());
+        }
+        printed++;
+    }
+}

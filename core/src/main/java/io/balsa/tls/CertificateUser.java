@@ -1,0 +1,48 @@
+package io.balsa.tls;
+
+import java.nio.channels.Channel;
+import java.security.cert.X509Certificate;
+import java.util.regex.Pattern;
+import javax.security.auth.x500.X500Principal;
+
+/**
+ * Reads the user that the certificate of a client names: the common name (CN) of its subject.
+ *
+ * <p>The certificate of a node names no user. A node also forwards requests of other clients, and these must not get its rights.
+ */
+public final class CertificateUser {
+    /** The result if there is no user. */
+    public static final String NONE = "";
+
+    /** Maximum length of a common name in characters, see RFC 5280. */
+    private static final int MAX_LENGTH = 64;
+    /** One attribute of a name in the form of RFC 2253. The JDK's parser is in a module that a small runtime may lack. */
+    private static final Pattern ATTRIBUTE = Pattern.compile("([^=,+]++)=((?:\\\\.|[^\\\\,+])*+)", Pattern.DOTALL);
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
+
+    private CertificateUser() {}
+
+    /** Returns the user on the other side of a connection whose handshake is complete, or {@link #NONE}. */
+    public static String of(final Channel channel) {
+        final X509Certificate certificate = channel instanceof TlsSocket socket ? socket.peerCertificate() : null;
+        return certificate == null || NodeCertificate.isOfNode(certificate)
+                ? NONE
+                : commonName(certificate.getSubjectX500Principal());
+    }
+
+    /** Returns the last common name in the certificate, which is the most specific one. A name that is not plain text is no user. */
+    static String commonName(final X500Principal subject) {
+        // This form lists the attributes in reverse order.
+        final String escaped = ATTRIBUTE
+                .matcher(subject.getName(X500Principal.RFC2253))
+                .results()
+                .filter(attribute -> attribute.group(1).equals("CN"))
+                .map(attribute -> attribute.group(2))
+                .findFirst()
+                .orElse(NONE);
+        final boolean isBinary = escaped.startsWith("#") || escaped.contains("\\00");
+        final String name = ESCAPE.matcher(escaped).replaceAll("$1");
+        return isBinary || name.length() > MAX_LENGTH || name.chars().anyMatch(Character::isISOControl) ? NONE : name;
+    }
+}
