@@ -86,6 +86,8 @@
             <validValue name="ADD_LEARNER" description="The node receives the log; it votes only if it already did">1</validValue>
             <validValue name="ADD_VOTER" description="The node is a voter">2</validValue>
             <validValue name="REMOVE" description="The node is not a member">3</validValue>
+            <validValue name="JOIN"
+                        description="A new node is a learner; with node id 0, the leader chooses an unused id, also for a repeated request">4</validValue>
         </enum>
     </types>
 
@@ -102,6 +104,8 @@
         <field name="logOrigin" id="7" type="int64"
                description="Origin of the node's log, 0 if unknown. With another origin, sessions are lost. Missing in the first release"/>
         <data name="leaderAddress" id="6" type="text" description="Client address of the leader, host:port; may be empty"/>
+        <data name="memberAddresses" id="8" type="text"
+              description="Client addresses of the other members, id=host:port,id=host:port; may be empty. Older releases end the message before it"/>
     </sbe:message>
 
     <sbe:message name="ClientRefused" id="3" description="The node closes the connection after this message. Never changes">
@@ -216,7 +220,7 @@
 
     <sbe:message name="ChangeCluster" id="16"
                  description="Asks the leader to change the members or the leader; body: credentials. Once that is done, the body of the Reply lists the
-                              members as text. A node of an older release closes the connection">
+                              members as text; after JOIN, it contains the settings of the new node. A node of an older release closes the connection">
         <field name="correlationId" id="1" type="int64" description="Chosen by the client, repeated in the answer"/>
         <field name="nodeId" id="2" type="int32"/>
         <field name="operation" id="3" type="ClusterOperation"/>

@@ -3,7 +3,7 @@
   The messages between the nodes of one cluster. On the wire, a length and a CRC32C come before each message (WireFrame).
 
   The first message on a connection is Hello. The reply is Welcome or Refused. After Welcome, both nodes can send any message at
-  any time. After Refused, the connection is closed.
+  any time. After Refused, the connection is closed. A connection can also start with an Introduction, and then has no other message.
 
   Hello names the versions that its sender supports. Welcome names the version that both nodes use from then on. This version
   is in the header of all later messages, and no node sends a message that only a newer version has. Hello, Welcome and Refused
@@ -13,12 +13,13 @@
       2   reads on followers
       3   the origins of logs; also the limit for responses and the version of commands from the log (entry.xml), which need no message
       4   hashes of the state
+      5   addresses that members announce
 
   Each message of the Raft algorithm starts with the id of its Raft group, at offset 0 of the block. The length of each block,
   and of everything before it, is a multiple of 8 bytes. So the entries after a block are aligned.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.balsa.codec.sbe.peer" id="1001" version="4" semanticVersion="4.0"
+                   package="io.balsa.codec.sbe.peer" id="1001" version="5" semanticVersion="5.0"
                    description="Messages between the members of a cluster" byteOrder="littleEndian">
     <types>
         <composite name="messageHeader" description="Type of the message that follows, and the length of its block">
@@ -31,6 +32,8 @@
             <type name="length" primitiveType="uint16" maxValue="512"/>
             <type name="varData" primitiveType="uint8" length="0" characterEncoding="UTF-8"/>
         </composite>
+        <type name="Address" primitiveType="char" length="272" characterEncoding="UTF-8"
+              description="host:peerPort:clientPort, followed by zero bytes"/>
         <set name="VoteRequestFlags" encodingType="uint32">
             <choice name="preVote"
                     description="Pre-vote: asks whether the voter would grant its vote; the answer does not commit the voter to anything">0</choice>
@@ -107,6 +110,22 @@
                description="Newest command version that the sender's state machine can apply; only hashes with the same one can be compared"/>
         <field name="index" id="3" type="int64" description="Index of the last entry that the state contains"/>
         <field name="hash" id="4" type="int64" description="The hash, not 0"/>
+    </sbe:message>
+
+    <!-- Addresses: a node announces its own, and each member passes on all that it knows -->
+    <sbe:message name="Announcement" id="8" sinceVersion="5" blockLength="288" description="Address that a node has announced">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+        <field name="nodeId" id="2" type="int32" description="Id of the node with this address"/>
+        <field name="generation" id="3" type="int64" description="Increases with each new address of that node, from 1"/>
+        <field name="address" id="4" type="Address"/>
+    </sbe:message>
+    <sbe:message name="Introduction" id="9" sinceVersion="5" blockLength="296"
+                 description="Address of the sender, for a member that has no connection with it. The member closes the connection, or replies with Refused">
+        <field name="clusterId" id="1" type="int64" description="Cluster of the sender"/>
+        <field name="nodeId" id="2" type="int32" description="Id of the sender"/>
+        <field name="targetId" id="3" type="int32" description="Id of the node that the sender expects to reach"/>
+        <field name="generation" id="4" type="int64" description="As in Announcement"/>
+        <field name="address" id="5" type="Address"/>
     </sbe:message>
 
     <!-- Elections -->

@@ -13,6 +13,8 @@
             <type name="blockLength" primitiveType="uint16"/>
             <type name="numInGroup" primitiveType="uint16"/>
         </composite>
+        <type name="Address" primitiveType="char" length="272" characterEncoding="UTF-8"
+              description="host:peerPort:clientPort, followed by zero bytes"/>
         <set name="MemberRoles" encodingType="uint8" description="Roles of a node in a membership">
             <choice name="voter" description="Elects leaders and commits entries">0</choice>
             <choice name="outgoingVoter" description="A voter of the old membership, while a joint membership is in use">1</choice>
@@ -152,5 +154,16 @@
         <field name="index" id="6" type="int64"
                description="Index of the entry with the origin. Without an origin: last index up to which the log is known to have no origin"/>
         <field name="term" id="7" type="int64" description="Term of the entry with the origin, 0 without an origin"/>
+    </sbe:message>
+    <sbe:message name="AnnouncedAddress" id="30" description="A record of the file addresses: the address that a node has announced">
+        <field name="formatVersion" id="1" type="int32" description="Format version of this file"/>
+        <field name="nodeId" id="2" type="int32" description="Node that owns the file"/>
+        <field name="clusterId" id="3" type="int64" description="Cluster of the node"/>
+        <field name="incarnation" id="4" type="int64" description="Incarnation of the data directory"/>
+        <field name="memberId" id="5" type="int32" description="Node with this address"/>
+        <field name="settingChecksum" id="6" type="int32"
+               description="CRC32C of the entry of that node in the setting members when the record was written; 0 without an entry"/>
+        <field name="generation" id="7" type="int64" description="Increases with each new address of that node, from 1"/>
+        <field name="address" id="8" type="Address"/>
     </sbe:message>
 </sbe:messageSchema>

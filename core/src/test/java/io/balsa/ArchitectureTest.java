@@ -57,7 +57,7 @@ class ArchitectureTest {
             entry("link", List.of("codec")),
             entry("log", List.of("codec", "disk", "monitoring")),
             entry("monitoring", List.of()),
-            entry("network", List.of("codec", "consensus", "log", "monitoring", "snapshot", "tls")),
+            entry("network", List.of("codec", "consensus", "link", "log", "monitoring", "snapshot", "tls")),
             entry("snapshot", List.of("codec", "consensus", "disk")),
             entry("statemachine", List.of("client", "codec", "disk", "log", "snapshot")),
             entry("tls", List.of("disk", "monitoring")),

@@ -1,5 +1,8 @@
 package io.balsa.client;
 
+import java.util.Map;
+import java.util.function.IntPredicate;
+
 /**
  * The port through which clients reach a node. It puts their requests on the {@link IngressRing} and sends them the answers from the
  * {@link EgressRing}.
@@ -44,6 +47,16 @@ public interface ClientPort extends AutoCloseable {
     /** Returns the user that the certificate of a connection names; empty if there is none, or if the connection is closed. */
     default String userOf(final long connectionId) {
         return "";
+    }
+
+    /**
+     * Replaces the addresses that clients get of the leader and of the members. By default, a port keeps those of its settings.
+     *
+     * @param addresses client addresses as {@code host:port}, by node id; they include that of this node
+     * @param isMember returns whether a node is in the current membership; borrowed for the call
+     */
+    default void setMembers(final Map<Integer, String> addresses, final IntPredicate isMember) {
+        // Optional: without it, all members must be in the settings.
     }
 
     /** Returns the counters of the port. */

@@ -2,14 +2,15 @@ package io.balsa.client;
 
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.link.SendBuffer;
+import java.util.Properties;
 import org.agrona.DirectBuffer;
 
 /**
  * Changes the members or the leader of a running cluster. It sends the request to the current leader and waits until the change has taken
  * effect.
  *
- * <p>A node that joins must be listed in the settings of all nodes, because its address comes from there. The leader lets the node vote
- * once the node has caught up. If that takes longer than the request timeout, add the node as a learner first.
+ * <p>A new node gets its id and settings from {@link #join}. Start it, and then {@linkplain #send send} {@code ADD_VOTER}. The leader lets
+ * the node vote once it has caught up. If that takes longer than the request timeout, repeat the request later.
  *
  * <p>A request describes the state to reach, so it is safe to repeat. The client repeats it if the leader changes meanwhile.
  *
@@ -35,6 +36,29 @@ public final class ClusterChange {
             throw new IllegalArgumentException("not a node id: nodeId=" + nodeId + "; ids begin at 1");
         }
         return LeaderRequest.send(config, operation + " " + nodeId, new Question(operation, nodeId));
+    }
+
+    /**
+     * Adds a learner for a node that does not run yet. Start the node with the returned settings, its own data directory, and its address in
+     * {@code advertise}. Keep the settings for later starts. No other node needs new settings or a restart.
+     *
+     * <p>If the leader changes during the request, it may add a second learner, which no node uses. Remove it.
+     *
+     * @param nodeId id of the new node; 0 lets the leader choose an unused one
+     * @return the settings {@code cluster.id}, {@code node.id}, {@code members} and {@code first.members}
+     * @throws ClientException as for {@link #send}
+     */
+    public static Properties join(final ClientConfig config, final int nodeId) {
+        if (nodeId < 0) {
+            throw new IllegalArgumentException("not a node id: nodeId=" + nodeId + "; ids begin at 1, and 0 means any");
+        }
+        final ClusterOperation operation = ClusterOperation.JOIN;
+        final Properties settings = new Properties();
+        LeaderRequest.send(config, operation.name(), new Question(operation, nodeId))
+                .lines()
+                .map(line -> line.split("=", 2))
+                .forEach(setting -> settings.setProperty(setting[0], setting[1]));
+        return settings;
     }
 
     private record Question(ClusterOperation operation, int nodeId) implements LeaderRequest.Question<String> {

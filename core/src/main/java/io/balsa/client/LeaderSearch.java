@@ -1,11 +1,16 @@
 package io.balsa.client;
 
 import io.balsa.link.MemberAddress;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which node the client tries next: the leader named by other nodes, or else the members in turn.
+ *
+ * <p>The members are those in the settings of the client, and those that its last leader has named. So the client still finds the cluster
+ * after all the nodes in its settings were replaced.
  *
  * <p>If a leader has just failed, other nodes often still name it. The client ignores such hints. It also does not follow nodes that name
  * each other in a circle.
@@ -22,7 +27,8 @@ final class LeaderSearch {
 
     private static final int MOST_DOUBLINGS = 2;
 
-    private final List<MemberAddress> members;
+    private final List<MemberAddress> configured;
+    private List<MemberAddress> members;
     private int nextMember;
     private @Nullable MemberAddress hint;
     private int hintsFollowed;
@@ -33,7 +39,17 @@ final class LeaderSearch {
     private long pauseNs = FIRST_PAUSE_NS;
 
     LeaderSearch(final List<MemberAddress> members) {
+        configured = members;
         this.members = members;
+    }
+
+    /** Records the members that a leader has named, and its own address. */
+    void onMembers(final MemberAddress leader, final Collection<MemberAddress> others) {
+        members = Stream.of(configured, others, List.of(leader))
+                .flatMap(Collection::stream)
+                .distinct()
+                .toList();
+        nextMember %= members.size();
     }
 
     /**

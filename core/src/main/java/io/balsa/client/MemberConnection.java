@@ -8,6 +8,7 @@ import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.PongDecoder;
 import io.balsa.codec.sbe.client.RefusalReason;
 import io.balsa.link.MemberAddress;
+import io.balsa.link.MemberLookup;
 import io.balsa.link.SendBuffer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -304,7 +305,8 @@ final class MemberConnection implements AutoCloseable {
             return false;
         }
         return switch (header.templateId()) {
-            case ClientWelcomeDecoder.TEMPLATE_ID -> phase == Phase.GREETING && onWelcome(header, buffer, offset);
+            case ClientWelcomeDecoder.TEMPLATE_ID ->
+                phase == Phase.GREETING && onWelcome(header, buffer, offset, length);
             case LeaderChangeDecoder.TEMPLATE_ID -> phase != Phase.GREETING && onLeaderChange(header, buffer, offset);
             case PongDecoder.TEMPLATE_ID -> true;
             default -> phase != Phase.GREETING && onAnswer(header, buffer, offset, length);
@@ -321,7 +323,8 @@ final class MemberConnection implements AutoCloseable {
         return listener.onMessage(header, buffer, offset, length);
     }
 
-    private boolean onWelcome(final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset)
+    private boolean onWelcome(
+            final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length)
             throws IOException {
         welcome.wrap(buffer, offset, header.blockLength(), header.version());
         nodeId = welcome.nodeId();
@@ -335,6 +338,12 @@ final class MemberConnection implements AutoCloseable {
                     + (welcome.leaderId() == 0 ? "no leader" : "leader " + welcome.leaderId()));
             follow(welcome.leaderId(), welcome.leaderAddress());
         } else if (cluster.onMet(welcome.clusterId())) {
+            if (wantsLeader) {
+                welcome.skipLeaderAddress();
+                search.onMembers(
+                        Objects.requireNonNull(address),
+                        MemberList.of(welcome, offset + length).values());
+            }
             phase = Phase.UP;
             silence.onSent(nowNs);
             found++;

@@ -9,6 +9,7 @@ import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.codec.sbe.client.StatusReplyDecoder;
 import io.balsa.link.MemberAddress;
+import io.balsa.link.MemberLookup;
 import io.balsa.link.ReceiveBuffer;
 import io.balsa.link.Settings;
 import io.balsa.monitoring.TimeDistribution;
@@ -21,7 +22,10 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.spi.SelectorProvider;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -57,6 +61,7 @@ public final class StatusProbe implements AutoCloseable {
     /** Whether the node has sent anything over this connection. */
     private boolean heard;
 
+    private SortedMap<Integer, MemberAddress> otherMembers = Collections.emptySortedMap();
     private @Nullable StatusReport report;
     /** Body of the last reply. */
     private byte @Nullable [] body;
@@ -154,6 +159,16 @@ public final class StatusProbe implements AutoCloseable {
                 askForBody(timeout, () -> encoder.readSnapshot(connection.sendBuffer(), CORRELATION_ID, index, offset));
         final long fileLength = answer.getLong();
         return new SnapshotPiece(fileLength, answer.slice());
+    }
+
+    /**
+     * Returns the client addresses of the other members, as {@code host:port} by node id. The node has named them when this probe last
+     * connected. Empty before the first request, and for a node of an older release.
+     */
+    public SortedMap<Integer, String> otherMembers() {
+        final SortedMap<Integer, String> addresses = new TreeMap<>();
+        otherMembers.forEach((nodeId, member) -> addresses.put(nodeId, member.toString()));
+        return addresses;
     }
 
     private ByteBuffer askForBody(final Duration timeout, final Runnable question) {
@@ -290,6 +305,8 @@ public final class StatusProbe implements AutoCloseable {
                 final ClientWelcomeDecoder welcome =
                         new ClientWelcomeDecoder().wrap(buffer, offset, header.blockLength(), header.version());
                 connection.checkCertificate(welcome.clusterId(), welcome.nodeId());
+                welcome.skipLeaderAddress();
+                otherMembers = MemberList.of(welcome, frameOffset + frameLength);
             }
             case LeaderChangeDecoder.TEMPLATE_ID -> {}
             default -> throw new IOException("unexpected message: templateId=" + header.templateId());

@@ -10,6 +10,8 @@ import io.balsa.client.StatusSource;
 import io.balsa.tls.CertificateUser;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
+import java.util.Map;
+import java.util.function.IntPredicate;
 
 /**
  * Serves clients over TCP, and clients of its own process through memory. It puts their requests on the {@link IngressRing} and sends them
@@ -36,6 +38,7 @@ public final class ClientGateway implements ClientPort {
     private static final long HOUSEKEEPING_INTERVAL_NS = 100_000_000L;
 
     private final GatewayConfig config;
+    private final ClientAddresses addresses;
     private final EgressRing egress;
     private final GatewayCounters counters = new GatewayCounters();
     private final RefusalLog refusalLog = new RefusalLog();
@@ -71,17 +74,18 @@ public final class ClientGateway implements ClientPort {
         requireFit("maxResponseBytes", config.maxResponseBytes(), "egress", egress.maxResponseBytes());
         this.config = config;
         this.egress = egress;
+        addresses = new ClientAddresses(config);
         final Leadership leadership = new Leadership();
         final SessionRoutes routes = new SessionRoutes(config.maxConnections());
         memory = new ConnectionBuffers(config.connectionBufferBytes(), config.bufferMemoryBytes());
         connections = new ConnectionTable(config.maxConnections(), memory, routes, counters);
-        writer = new ReplyWriter(config, connections, counters);
+        writer = new ReplyWriter(config, addresses, connections, counters);
         router = new ReplyRouter(config.gatewayId(), connections, routes, leadership, writer);
         dispatcher = new RequestDispatcher(config, ingress, status, leadership, routes, writer, counters, refusalLog);
         reader = new RequestReader(
                 config.connectionBufferBytes(), connections, dispatcher, writer, counters, refusalLog);
         acceptor = new ConnectionAcceptor(selector, config.bindAddress(), connections, reader, counters);
-        localPort = new GatewayLocalPort(config, wakeUp);
+        localPort = new GatewayLocalPort(config, addresses, wakeUp);
         localAcceptor = new LocalAcceptor(localPort, connections, reader, counters);
     }
 
@@ -133,6 +137,11 @@ public final class ClientGateway implements ClientPort {
     /** Returns the address that the gateway listens on. */
     public InetSocketAddress localAddress() {
         return acceptor.localAddress();
+    }
+
+    @Override
+    public void setMembers(final Map<Integer, String> clientAddresses, final IntPredicate isMember) {
+        addresses.replace(clientAddresses, isMember);
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.balsa.link.MemberAddress;
 import io.balsa.link.Settings;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -89,14 +88,9 @@ public final class GatewayConfig {
         return gatewayId;
     }
 
-    /** Returns the client address of a member as {@code host:port}, or an empty text if it is not known. */
-    String clientAddress(final int memberId) {
-        return clientAddresses.getOrDefault(memberId, "");
-    }
-
-    /** Returns the client addresses of the members. */
-    List<MemberAddress> memberAddresses() {
-        return clientAddresses.values().stream().map(MemberAddress::parse).toList();
+    /** Returns the client addresses of the members at the start, as {@code host:port}. */
+    Map<Integer, String> clientAddresses() {
+        return clientAddresses;
     }
 
     int maxConnections() {

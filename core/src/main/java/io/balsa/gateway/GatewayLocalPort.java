@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GatewayLocalPort implements LocalPort {
     private final GatewayConfig config;
+    private final ClientAddresses addresses;
     private final Runnable wakeNode;
     private final Queue<LocalLink> arrived = new ConcurrentLinkedQueue<>();
     private volatile boolean signalled;
@@ -26,7 +27,8 @@ final class GatewayLocalPort implements LocalPort {
      *
      * @param wakeNode wakes the node's thread; called after new work was published
      */
-    GatewayLocalPort(final GatewayConfig config, final Runnable wakeNode) {
+    GatewayLocalPort(final GatewayConfig config, final ClientAddresses addresses, final Runnable wakeNode) {
+        this.addresses = addresses;
         this.config = config;
         this.wakeNode = wakeNode;
     }
@@ -38,12 +40,12 @@ final class GatewayLocalPort implements LocalPort {
 
     @Override
     public MemberAddress address() {
-        return MemberAddress.parse(config.clientAddress(config.nodeId()));
+        return MemberAddress.parse(addresses.of(config.nodeId()));
     }
 
     @Override
     public List<MemberAddress> members() {
-        return config.memberAddresses();
+        return addresses.all();
     }
 
     @Override

@@ -30,6 +30,7 @@ import org.agrona.DirectBuffer;
  */
 final class ReplyWriter {
     private final GatewayConfig config;
+    private final ClientAddresses addresses;
     private final ConnectionTable connections;
     private final GatewayCounters counters;
 
@@ -49,8 +50,13 @@ final class ReplyWriter {
     private final StatusReplyEncoder statusReply = new StatusReplyEncoder();
     private final PongEncoder pong = new PongEncoder();
 
-    ReplyWriter(final GatewayConfig config, final ConnectionTable connections, final GatewayCounters counters) {
+    ReplyWriter(
+            final GatewayConfig config,
+            final ClientAddresses addresses,
+            final ConnectionTable connections,
+            final GatewayCounters counters) {
         this.config = config;
+        this.addresses = addresses;
         this.connections = connections;
         this.counters = counters;
         largestFrame = ClientFrame.largestLength(config.maxCommandBytes(), config.maxResponseBytes());
@@ -67,7 +73,8 @@ final class ReplyWriter {
                     .maxCommandBytes(config.maxCommandBytes())
                     .maxResponseBytes(config.maxResponseBytes())
                     .logOrigin(logOrigin)
-                    .leaderAddress(config.clientAddress(leaderId));
+                    .leaderAddress(addresses.of(leaderId))
+                    .memberAddresses(addresses.otherMembers());
             commit(connection, welcome.limit() - at);
         }
     }
@@ -149,7 +156,7 @@ final class ReplyWriter {
             leaderChange
                     .wrapAndApplyHeader(connection.sendBuffer().buffer(), at + WireFrame.HEADER_LENGTH, header)
                     .leaderId(leaderId)
-                    .leaderAddress(config.clientAddress(leaderId));
+                    .leaderAddress(addresses.of(leaderId));
             commit(connection, leaderChange.limit() - at);
         }
     }

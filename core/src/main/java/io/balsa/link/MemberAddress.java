@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 
 /**
- * The client address of a member.
+ * The address of a port of a member.
  *
  * @param host name or address; an IPv6 address is written in brackets
  * @param port 1 to 65535
@@ -14,11 +14,15 @@ public record MemberAddress(String host, int port) {
     /** Matches characters of no host. They are in a URL, in a member as in a node's settings, or between two addresses. */
     private static final Pattern OF_NO_HOST = Pattern.compile("[\\s;=/]");
 
-    private static final Pattern IPV4;
+    /**
+     * Matches everything that Java accepts as an address without a lookup: four numbers up to 255, and texts with a colon that start like
+     * an IPv6 address. For example, 10.0.0.256 is a host name.
+     */
+    private static final Pattern NUMERIC;
 
     static {
         final String part = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-        IPV4 = Pattern.compile("(" + part + "\\.){3}" + part);
+        NUMERIC = Pattern.compile("(" + part + "\\.){3}" + part + "|[0-9a-fA-F:].*:.*|\\[.*:.*]");
     }
 
     /**
@@ -45,7 +49,7 @@ public record MemberAddress(String host, int port) {
 
     /** Returns whether the host is a numeric address, not a name. */
     public boolean isNumeric() {
-        return host.indexOf(':') >= 0 || IPV4.matcher(host).matches();
+        return NUMERIC.matcher(host).matches();
     }
 
     /** Resolves the host name. Blocks during the lookup, unless the host {@link #isNumeric}. */

@@ -33,6 +33,7 @@ import org.agrona.CloseHelper;
  *   catch-up         after a loss the index up to which the node must hold entries again before it votes, else 0
  *   membership       up to which index a membership took effect, see {@link IndexMark}
  *   peers            how far the other members held the log, see {@link PeerIndexFile}
+ *   addresses        what the members have announced; belongs to the package node, and may be missing
  *   origin           where the log began, see {@link LogOrigin}
  *   log/marker       which segments count and how far they are durable
  *   log/*.log        segments 0000000001.log, 0000000002.log, ..., see {@link SegmentedLog}

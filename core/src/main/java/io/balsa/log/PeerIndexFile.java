@@ -76,6 +76,12 @@ public final class PeerIndexFile implements AutoCloseable {
         return highestIndex(peerId);
     }
 
+    /** Returns the ids of all members with a stored index. Reads the file. */
+    public int[] peerIds() {
+        highestIndex(ANY_PEER);
+        return slots.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
+    }
+
     private long highestIndex(final int peerId) {
         final DiskFile existing = file;
         if (existing == null) {
@@ -131,7 +137,7 @@ public final class PeerIndexFile implements AutoCloseable {
     }
 
     /**
-     * Stores the log index of a member. Call {@link #indexOf} for this member before, so that the record is written to the correct slot.
+     * Stores the log index of a member. Call {@link #indexOf} or {@link #peerIds} before, so that the record is written to the correct slot.
      */
     public void write(final int peerId, final long heldIndex) throws IOException {
         if (file == null) {

@@ -26,6 +26,15 @@ public interface FrameHandler {
         // Optional: only needed to distinguish a peer that is sending from a silent one.
     }
 
+    /**
+     * Called when a node of this cluster that is not connected reports its address, see {@link Transport#introduce}.
+     *
+     * @return false if the text is not an address
+     */
+    default boolean onIntroduction(final Announcement announcement) {
+        return true;
+    }
+
     /** Called when a connection to a peer is ready for messages. */
     void onPeerConnected(int peerId);
 

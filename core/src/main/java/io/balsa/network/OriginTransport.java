@@ -4,6 +4,7 @@ import io.balsa.codec.sbe.peer.LogOriginEncoder;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.Origin;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import org.agrona.DirectBuffer;
 
 /**
@@ -37,6 +38,16 @@ final class OriginTransport implements Transport {
     @Override
     public int version(final int peerId) {
         return peers.isForeign(peerId) ? ProtocolVersions.NONE : transport.version(peerId);
+    }
+
+    @Override
+    public void setPeers(final Collection<PeerAddress> addresses) {
+        transport.setPeers(addresses);
+    }
+
+    @Override
+    public void introduce(final Announcement announcement) {
+        transport.introduce(announcement);
     }
 
     @Override

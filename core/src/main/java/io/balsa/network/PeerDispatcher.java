@@ -2,6 +2,7 @@ package io.balsa.network;
 
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
+import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendReplyDecoder;
 import io.balsa.codec.sbe.peer.AppendReplyFlagsDecoder;
 import io.balsa.codec.sbe.peer.AppendRequestDecoder;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * transport then closes the connection, because after damage the start of the next message is unknown.
  *
  * <p>Threading: the transport's thread. Ownership: buffers are borrowed for the call; entries are copied once, to the log. Allocates memory
- * only if a peer connects for the first time, or if a message is invalid.
+ * only if a peer connects for the first time, for addresses, and if a message is invalid.
  */
 public final class PeerDispatcher implements FrameHandler {
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
@@ -54,6 +55,7 @@ public final class PeerDispatcher implements FrameHandler {
     private final SnapshotMessages snapshots;
     private final IndexReportHandler indexReports;
     private final StateHashHandler stateHashes;
+    private final AnnouncementHandler announcements;
     private final int groupId;
     private final NetworkCounters counters;
 
@@ -72,6 +74,7 @@ public final class PeerDispatcher implements FrameHandler {
     private final IndexReportDecoder indexReport = new IndexReportDecoder();
     private final LogOriginDecoder logOrigin = new LogOriginDecoder();
     private final StateHashDecoder stateHash = new StateHashDecoder();
+    private final AnnouncementDecoder announcement = new AnnouncementDecoder();
 
     /**
      * Creates the dispatcher of a group.
@@ -85,11 +88,20 @@ public final class PeerDispatcher implements FrameHandler {
             final IndexReportHandler indexReports,
             final int groupId,
             final NetworkCounters counters) {
-        this(raft, OriginRules.NONE, log, snapshots, indexReports, StateHashHandler.NONE, groupId, counters);
+        this(
+                raft,
+                OriginRules.NONE,
+                log,
+                snapshots,
+                indexReports,
+                StateHashHandler.NONE,
+                AnnouncementHandler.NONE,
+                groupId,
+                counters);
     }
 
     /**
-     * Creates the dispatcher of a group whose members compare the origins of their logs, and their states.
+     * Creates the dispatcher of a group whose members compare the origins of their logs and their states, and announce their addresses.
      *
      * @param origins decides which messages are about this node's log
      */
@@ -100,12 +112,14 @@ public final class PeerDispatcher implements FrameHandler {
             final SnapshotMessageHandler snapshots,
             final IndexReportHandler indexReports,
             final StateHashHandler stateHashes,
+            final AnnouncementHandler announcements,
             final int groupId,
             final NetworkCounters counters) {
         this.raft = raft;
         this.origins = origins;
         this.indexReports = indexReports;
         this.stateHashes = stateHashes;
+        this.announcements = announcements;
         this.snapshots = new SnapshotMessages(snapshots, origins);
         appends = new AppendMessages(raft, origins, log, counters);
         this.groupId = groupId;
@@ -118,6 +132,12 @@ public final class PeerDispatcher implements FrameHandler {
         origins.onConnection(peerId);
         indexReports.onPeerConnected(peerId);
         stateHashes.onPeerConnected(peerId);
+        announcements.onPeerConnected(peerId);
+    }
+
+    @Override
+    public boolean onIntroduction(final Announcement own) {
+        return announcements.onIntroduction(own);
     }
 
     @Override
@@ -203,6 +223,7 @@ public final class PeerDispatcher implements FrameHandler {
             case IndexReportDecoder.TEMPLATE_ID -> IndexReportDecoder.BLOCK_LENGTH;
             case LogOriginDecoder.TEMPLATE_ID -> LogOriginDecoder.BLOCK_LENGTH;
             case StateHashDecoder.TEMPLATE_ID -> StateHashDecoder.BLOCK_LENGTH;
+            case AnnouncementDecoder.TEMPLATE_ID -> AnnouncementDecoder.BLOCK_LENGTH;
             case SnapshotRequestDecoder.TEMPLATE_ID -> SnapshotRequestDecoder.BLOCK_LENGTH;
             case SnapshotOfferDecoder.TEMPLATE_ID -> SnapshotOfferDecoder.BLOCK_LENGTH;
             case SnapshotPullDecoder.TEMPLATE_ID -> SnapshotPullDecoder.BLOCK_LENGTH;
@@ -239,6 +260,7 @@ public final class PeerDispatcher implements FrameHandler {
             case ReadReplyDecoder.TEMPLATE_ID -> onReadReply(from, buffer, block);
             case IndexReportDecoder.TEMPLATE_ID -> onIndexReport(from, buffer, block);
             case StateHashDecoder.TEMPLATE_ID -> onStateHash(from, buffer, block);
+            case AnnouncementDecoder.TEMPLATE_ID -> onAnnouncement(buffer, block);
             case SnapshotRequestDecoder.TEMPLATE_ID -> onSnapshotRequest(from, buffer, block);
             case SnapshotOfferDecoder.TEMPLATE_ID -> snapshots.onOffer(from, buffer, block);
             case SnapshotPullDecoder.TEMPLATE_ID -> snapshots.onPull(from, buffer, block);
@@ -407,6 +429,12 @@ public final class PeerDispatcher implements FrameHandler {
                 message.flags().committed(),
                 isKnown ? 0 : index);
         return null;
+    }
+
+    private @Nullable String onAnnouncement(final DirectBuffer buffer, final int block) {
+        final AnnouncementDecoder message = announcement.wrap(buffer, block, AnnouncementDecoder.BLOCK_LENGTH, 0);
+        final Announcement received = new Announcement(message.nodeId(), message.generation(), message.address());
+        return received.isInRange() && announcements.onAnnouncement(received) ? null : "not an address";
     }
 
     private @Nullable String onIndexReport(final int from, final DirectBuffer buffer, final int block) {

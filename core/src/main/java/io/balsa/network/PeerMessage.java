@@ -2,6 +2,7 @@ package io.balsa.network;
 
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.WireFrame;
+import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendRequestEncoder;
 import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
@@ -75,6 +76,7 @@ public final class PeerMessage {
             case ReadRequestDecoder.TEMPLATE_ID, ReadReplyDecoder.TEMPLATE_ID -> ProtocolVersions.FOLLOWER_READS;
             case LogOriginDecoder.TEMPLATE_ID -> ProtocolVersions.LOG_ORIGINS;
             case StateHashDecoder.TEMPLATE_ID -> ProtocolVersions.STATE_HASHES;
+            case AnnouncementDecoder.TEMPLATE_ID -> ProtocolVersions.ANNOUNCEMENTS;
             default -> ProtocolVersions.FIRST;
         };
     }

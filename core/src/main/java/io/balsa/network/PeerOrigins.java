@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Two cases are treated as equal, because nothing is known: a peer whose protocol version has no origins, and entries that were removed
  * before the node knew about origins.
  *
- * <p>Threading: the consensus duty cycle. Allocates memory only if an origin changes.
+ * <p>Threading: the consensus duty cycle. Allocates memory only if an origin changes, or a peer connects for the first time.
  */
 public final class PeerOrigins implements OriginRules {
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
@@ -41,26 +41,19 @@ public final class PeerOrigins implements OriginRules {
     private final int nodeId;
     private final RaftStatus raft;
     private final LogOrigin own;
-    private final PeerOrigin[] peers;
     private final Int2ObjectHashMap<PeerOrigin> peersById = new Int2ObjectHashMap<>();
+    /** All nodes that were connected since the start. */
+    private PeerOrigin[] peers = {};
 
     /**
      * Creates the list of peers, whose origins are still unknown.
      *
      * @param own this node's origin
-     * @param memberIds ids of all nodes that may connect, and of this node
      */
-    public PeerOrigins(final int nodeId, final RaftStatus raft, final LogOrigin own, final int... memberIds) {
+    public PeerOrigins(final int nodeId, final RaftStatus raft, final LogOrigin own) {
         this.nodeId = nodeId;
         this.raft = raft;
         this.own = own;
-        peers = Arrays.stream(memberIds)
-                .filter(memberId -> memberId != nodeId)
-                .mapToObj(peerId -> new PeerOrigin(peerId, own))
-                .toArray(PeerOrigin[]::new);
-        for (final PeerOrigin peer : peers) {
-            peersById.put(peer.peerId(), peer);
-        }
     }
 
     /** Returns a transport that sends this node's origin first, and sends nothing else to foreign nodes. */
@@ -79,10 +72,14 @@ public final class PeerOrigins implements OriginRules {
 
     @Override
     public void onConnection(final int peerId) {
-        final PeerOrigin peer = peer(peerId);
-        if (peer != null) {
-            peer.onConnection();
+        PeerOrigin peer = peer(peerId);
+        if (peer == null) {
+            peer = new PeerOrigin(peerId, own);
+            peersById.put(peerId, peer);
+            peers = Arrays.copyOf(peers, peers.length + 1);
+            peers[peers.length - 1] = peer;
         }
+        peer.onConnection();
     }
 
     @Override

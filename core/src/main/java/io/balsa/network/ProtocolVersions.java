@@ -29,6 +29,8 @@ public record ProtocolVersions(int oldest, int newest) {
     public static final int LEASES = 3;
     /** From this version on, nodes send hashes of their states. */
     public static final int STATE_HASHES = 4;
+    /** From this version on, nodes announce their addresses. */
+    public static final int ANNOUNCEMENTS = 5;
     /** The versions that this release supports. */
     public static final ProtocolVersions SPOKEN = new ProtocolVersions(FIRST, MessageHeaderDecoder.SCHEMA_VERSION);
 

@@ -1,6 +1,7 @@
 package io.balsa.network;
 
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import org.agrona.DirectBuffer;
 
 /**
@@ -31,6 +32,24 @@ public interface Transport extends AutoCloseable {
     /** Returns whether there is a connection to the peer whose handshake is complete. */
     default boolean isConnected(final int peerId) {
         return version(peerId) != ProtocolVersions.NONE;
+    }
+
+    /**
+     * Replaces the nodes with which this node keeps connections. A connection stays open if only the address of its node changes. By default,
+     * a transport keeps the nodes with which it was opened.
+     *
+     * @param peers may include this node. The connection with any other node is closed, without a call of the handler
+     */
+    default void setPeers(final Collection<PeerAddress> peers) {
+        // Optional: without it, all members must be in the settings.
+    }
+
+    /**
+     * Reports the address of this node to each peer that is not connected, again and again until it is. The peer may not know this node, or may
+     * look for it at a former address.
+     */
+    default void introduce(final Announcement own) {
+        // Optional: without it, all members must be in the settings.
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.balsa.node;
 
 import io.balsa.consensus.Raft;
+import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.log.LogStore;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -29,6 +31,7 @@ final class Administration {
     private final int nodeId;
     private final Raft raft;
     private final MembershipRequests memberships;
+    private final Newcomers newcomers;
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     /** Transfers in the order in which the core ends them. */
     private final ArrayDeque<Transfer> transfers = new ArrayDeque<>();
@@ -45,11 +48,13 @@ final class Administration {
             final NodeConfig config,
             final Raft raft,
             final LogStore log,
+            final AddressExchange addresses,
             final IntPredicate isConnected,
             final IntPredicate isTooOld) {
         nodeId = config.nodeId();
         this.raft = raft;
-        memberships = new MembershipRequests(config, raft, log, isConnected, isTooOld);
+        memberships = new MembershipRequests(config, raft, log, addresses::members, isConnected, isTooOld);
+        newcomers = new Newcomers(config, raft.status(), addresses);
     }
 
     /** Requests a membership change; see {@link RaftNode#changeMembership}. */
@@ -58,6 +63,41 @@ final class Administration {
         final CompletableFuture<Membership> done = new CompletableFuture<>();
         ask(new Request(() -> memberships.begin(wanted, done), done::completeExceptionally));
         return done;
+    }
+
+    /**
+     * Requests a learner for a node that does not run yet, see {@link Newcomers}.
+     *
+     * @param wantedId 0 for any
+     * @return completes with the settings of the node
+     */
+    CompletableFuture<String> join(final int wantedId) {
+        final CompletableFuture<String> done = new CompletableFuture<>();
+        ask(new Request(() -> beginJoin(wantedId, done), done::completeExceptionally));
+        return done;
+    }
+
+    private void beginJoin(final int wantedId, final CompletableFuture<String> done) {
+        if (!raft.isLeader()) {
+            done.completeExceptionally(ChangeException.refused("join", nodeId, Refusal.NOT_LEADER, raft.leaderId()));
+            return;
+        }
+        final int newId;
+        try {
+            newId = newcomers.chooseId(wantedId);
+        } catch (final IllegalArgumentException e) {
+            done.completeExceptionally(e);
+            return;
+        }
+        final CompletableFuture<Membership> added = new CompletableFuture<>();
+        final CompletableFuture<Membership> unused = added.whenComplete((membership, failure) -> {
+            if (failure == null) {
+                done.complete(newcomers.settingsOf(newId));
+            } else {
+                done.completeExceptionally(failure);
+            }
+        });
+        memberships.begin(MembershipChange.of(Operation.ADD_LEARNER, newId), added);
     }
 
     /** Requests another leader; see {@link RaftNode#transferLeadership}. */

@@ -35,8 +35,8 @@ final class AvailabilityCheck {
             final Administration administration,
             final GracefulStop gracefulStop,
             final StrandedReads strandedReads,
-            final IntPredicate isConnected,
-            final IntPredicate hasLog) {
+            final FirstElection firstElection,
+            final IntPredicate isConnected) {
         this.raft = raft;
         this.requests = requests;
         this.apply = apply;
@@ -51,7 +51,7 @@ final class AvailabilityCheck {
                 config.getInt(NodeSetting.LEADER_PREFERRED) == config.nodeId());
         stuckCommits = new StuckCommits(config.nodeId(), stallTicks, config.getInt(NodeSetting.ELECTION_TICKS));
         missingLeader = new MissingLeader(config.nodeId(), leaderWaitTicks(config), isConnected);
-        firstElection = new FirstElection(config, raft, isConnected, hasLog);
+        this.firstElection = firstElection;
         preferredLeader = new PreferredLeader(
                 config.nodeId(),
                 config.getInt(NodeSetting.LEADER_PREFERRED),

@@ -63,7 +63,7 @@ final class ChangeRequests {
                 correlationId,
                 refusal != null
                         ? CompletableFuture.completedFuture(refusal)
-                        : begin(operation, targetId).handle((done, failure) -> outcome(failure))));
+                        : begin(operation, targetId).handle(this::outcome)));
     }
 
     /** Returns how to reject a client that may not administer the cluster, or null. A node that is not the leader rejects all requests anyway. */
@@ -94,13 +94,14 @@ final class ChangeRequests {
     }
 
     private CompletableFuture<?> begin(final int operation, final int targetId) {
-        final boolean isKnown = operation <= ClusterOperation.REMOVE.value();
+        final boolean isKnown = operation <= ClusterOperation.JOIN.value();
         try {
             return switch (isKnown ? ClusterOperation.get((short) operation) : ClusterOperation.NULL_VAL) {
                 case LEAD -> administration.transferLeadership(targetId);
                 case ADD_LEARNER -> addLearner(targetId);
                 case ADD_VOTER -> change(Operation.ADD_VOTER, targetId);
                 case REMOVE -> remove(targetId);
+                case JOIN -> administration.join(targetId);
                 case NULL_VAL ->
                     throw new IllegalArgumentException("operation not known to this node: operation=" + operation
                             + ", nodeId=" + nodeId + "; run a newer release there, or an older one here");
@@ -132,9 +133,11 @@ final class ChangeRequests {
         return administration.changeMembership(MembershipChange.of(operation, targetId));
     }
 
-    private Outcome outcome(final @Nullable Throwable failure) {
+    private Outcome outcome(final @Nullable Object result, final @Nullable Throwable failure) {
         return failure == null
-                ? new Outcome(ResponseStatus.OK, raft.membership().toString())
+                ? new Outcome(
+                        ResponseStatus.OK,
+                        result instanceof String text ? text : raft.membership().toString())
                 : new Outcome(statusOf(failure), String.valueOf(failure.getMessage()));
     }
 

@@ -3,13 +3,14 @@ package io.balsa.node;
 import io.balsa.consensus.Raft;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
 /**
  * Delays the first election of a node without data until the members that joined the cluster later had time to connect.
  *
  * <p>Such a node may be the first one of a new cluster, or it may have lost its disk. In a cluster that grew, the first members could then
  * elect a leader among themselves and start again without the data. With their first message, the other members inform the node of its loss,
- * see {@link PeerIndexes}.
+ * see {@link PeerIndexes}. The node knows the later members from its settings, or because they introduce themselves.
  *
  * <p>The delay is limited, because the other nodes of a new cluster may start later. But if a connected member has a log, the node never starts
  * the first election: it has lost its disk or comes late, and waits for the leader of that log. It still votes.
@@ -28,32 +29,53 @@ final class FirstElection {
 
     private final int electionTicks;
     private final int heartbeatTicks;
-    private final int[] laterIds;
+    private final int waitTicks;
+    private final int[] firstIds;
+    private final Supplier<int[]> nodeIds;
     private final IntPredicate isConnected;
     private final IntPredicate hasLog;
+    private int[] seenIds = {};
+    private int[] laterIds = {};
     private int ticksLeft;
     private boolean isLeaderAwaited;
 
     /**
      * Creates it for a node that starts.
      *
+     * @param nodeIds returns the ids of this node and its peers; another array after each change
      * @param isConnected returns whether a node is connected and has sent its first message
      * @param hasLog returns whether a node has said that its log has committed entries
      */
-    FirstElection(final NodeConfig config, final Raft raft, final IntPredicate isConnected, final IntPredicate hasLog) {
+    FirstElection(
+            final NodeConfig config,
+            final Raft raft,
+            final Supplier<int[]> nodeIds,
+            final IntPredicate isConnected,
+            final IntPredicate hasLog) {
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
         heartbeatTicks = config.getInt(NodeSetting.HEARTBEAT_TICKS);
         this.isConnected = isConnected;
         this.hasLog = hasLog;
-        final int[] firstIds = config.firstMembers();
-        laterIds = config.members().stream()
-                .mapToInt(Member::nodeId)
+        this.nodeIds = nodeIds;
+        waitTicks = Math.max(MAX_WAIT_MS / config.getInt(NodeSetting.TICK_MS), electionTicks);
+        firstIds = config.firstMembers();
+        lookForLaterMembers(raft);
+    }
+
+    /** Starts the delay when the first later member becomes known. */
+    private void lookForLaterMembers(final Raft raft) {
+        if (nodeIds.get() == seenIds) {
+            return;
+        }
+        final boolean knewNone = laterIds.length == 0;
+        seenIds = nodeIds.get();
+        laterIds = Arrays.stream(seenIds)
                 .filter(memberId -> Arrays.binarySearch(firstIds, memberId) < 0)
                 .toArray();
         final boolean mayElectItself =
                 raft.status().isPromotable() && raft.term() == 0 && raft.lastIndex() == 0 && laterIds.length > 0;
-        if (mayElectItself) {
-            ticksLeft = Math.max(MAX_WAIT_MS / config.getInt(NodeSetting.TICK_MS), electionTicks);
+        if (mayElectItself && knewNone && !isLeaderAwaited) {
+            ticksLeft = waitTicks;
             // Otherwise, the election could start in the last tick of the delay, just before the check for logs.
             setTimeout(raft, ticksLeft + 1);
         }
@@ -61,6 +83,7 @@ final class FirstElection {
 
     /** Handles a tick. */
     void tick(final Raft raft) {
+        lookForLaterMembers(raft);
         if (isLeaderAwaited) {
             if (raft.leaderId() != 0) {
                 isLeaderAwaited = false;

@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.tls.TlsMode;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
@@ -9,7 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the address on which a node listens. This is normally its own address in the list of members.
+ * Computes the address on which a node listens. This is the setting {@code bind}, or else the address at which others reach the node.
  *
  * <p>On many systems, the name of the machine has a loopback address, for example 127.0.1.1 on Debian. A node that listened there could
  * connect to others, but the others could not connect to it. If other members are on other machines, the node then listens on all
@@ -30,7 +31,25 @@ final class ListenAddress {
     /** Same as above, with a given function to resolve names. It returns null for an unknown name. */
     static InetSocketAddress of(
             final NodeConfig config, final int port, final Function<String, @Nullable InetAddress> names) {
-        final String host = config.self().host();
+        final InetSocketAddress address = find(config, port, names);
+        final boolean isOpen = !address.isUnresolved()
+                && !address.getAddress().isLoopbackAddress()
+                && config.tls().mode() != TlsMode.REQUIRED;
+        if (isOpen && !config.isOn(NodeSetting.NETWORK_TRUSTED)) {
+            warn(
+                    config,
+                    port,
+                    "everyone who can reach this node can read and change all data: address="
+                            + address.getAddress().getHostAddress() + ", tls.mode="
+                            + config.tls().mode()
+                            + "; set tls.mode=REQUIRED, or network.trusted=1 if the network is private");
+        }
+        return address;
+    }
+
+    private static InetSocketAddress find(
+            final NodeConfig config, final int port, final Function<String, @Nullable InetAddress> names) {
+        final String host = config.listening().host();
         config.members().stream()
                 .filter(config.self()::sharesPort)
                 .forEach(member -> warn(
@@ -41,6 +60,9 @@ final class ListenAddress {
         final InetAddress own = names.apply(host);
         if (own == null) {
             return InetSocketAddress.createUnresolved(host, port);
+        }
+        if (config.isBound()) {
+            return new InetSocketAddress(own, port);
         }
         if (own.isAnyLocalAddress()) {
             warnOfOthers(config, host, port);
@@ -59,14 +81,14 @@ final class ListenAddress {
                 "this machine takes its own name for a loopback address, which other members cannot reach: host=" + host
                         + ", address=" + own.getHostAddress()
                         + "; listening on all addresses, so the node can be reached from every network of this"
-                        + " machine. To use only one address, write it into the members list, or correct the name in"
+                        + " machine. To use only one address, set bind, or correct the name in"
                         + " /etc/hosts");
         return new InetSocketAddress(port);
     }
 
     /** Logs a warning once, although it is true for all ports of the node. */
     private static void warn(final NodeConfig config, final int port, final String text) {
-        if (port == config.self().peerPort()) {
+        if (port == config.listening().peerPort()) {
             LOGGER.log(Level.WARNING, text);
         }
     }
@@ -79,7 +101,7 @@ final class ListenAddress {
                     port,
                     "members on other machines cannot reach this node, since its address in the members list leads"
                             + " each of them to itself: host=" + host
-                            + "; write one that they can reach, the same on every node");
+                            + "; write one that they can reach, the same on every node, and use bind to listen on another");
         }
     }
 

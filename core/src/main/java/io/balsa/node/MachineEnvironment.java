@@ -16,7 +16,6 @@ import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
 import io.balsa.network.PeerAddress;
 import io.balsa.network.PeerMessage;
-import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import io.balsa.network.tcp.TcpSettings;
 import io.balsa.network.tcp.TcpTransport;
@@ -131,15 +130,15 @@ class MachineEnvironment implements Environment {
             final FrameHandler handler,
             final int maxMessageLength,
             final NetworkCounters counters) {
-        final List<PeerAddress> peers = config.members().stream()
-                .map(member -> new PeerAddress(member.nodeId(), member.host(), member.peerPort()))
-                .toList();
-        final InetSocketAddress address = ListenAddress.of(config, config.self().peerPort());
+        final List<PeerAddress> peers =
+                config.members().stream().map(Member::peerAddress).toList();
+        final InetSocketAddress address =
+                ListenAddress.of(config, config.listening().peerPort());
         config.tls().checkNode(config.clusterId(), config.nodeId());
         return new TcpTransport(
                 sockets.selector(),
                 identity,
-                ProtocolVersions.upTo(config.getInt(NodeSetting.PEER_VERSION)),
+                PartSettings.versions(config),
                 address,
                 peers,
                 timeMs(),
@@ -183,9 +182,11 @@ class MachineEnvironment implements Environment {
     }
 
     private static GatewayConfig gatewayConfig(final NodeConfig config, final long gatewayId) {
-        final Member self = config.self();
         final GatewayConfig.Builder builder = GatewayConfig.builder(
-                        ListenAddress.of(config, self.clientPort()), config.clusterId(), config.nodeId(), gatewayId)
+                        ListenAddress.of(config, config.listening().clientPort()),
+                        config.clusterId(),
+                        config.nodeId(),
+                        gatewayId)
                 .maxConnections(config.getInt(NodeSetting.MAX_CONNECTIONS))
                 .maxCommandBytes(config.getInt(NodeSetting.MAX_COMMAND_BYTES))
                 .maxResponseBytes(config.getInt(NodeSetting.MAX_RESPONSE_BYTES))

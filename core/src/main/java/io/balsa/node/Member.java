@@ -1,8 +1,10 @@
 package io.balsa.node;
 
+import io.balsa.network.PeerAddress;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The addresses of a member of the cluster.
@@ -17,6 +19,11 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}._-]+");
     private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F:]*:[0-9a-fA-F:.]+(%[\\w.-]+)?|::");
     private static final Pattern FOUR_NUMBERS = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)");
+
+    /** Without brackets, the last parts of an IPv6 address could be mistaken for ports. */
+    private static final Pattern HOST_OR_ADDRESS = Pattern.compile("([^:]+|\\[.+]|::)(?::(\\d{1,5}):(\\d{1,5}))?");
+
+    private static final Pattern WILDCARD = Pattern.compile("\\[?[0.:]+]?");
 
     /** Checks the values. */
     public Member {
@@ -70,6 +77,43 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
         }
     }
 
+    /**
+     * Reads a setting with the form {@code host:peerPort:clientPort}, or only {@code host}.
+     *
+     * @param portsOf provides the ports if the text has none; null if there are no such ports
+     * @throws IllegalArgumentException if the text has another form; names the key
+     */
+    static Member ofSetting(final String key, final String text, final int nodeId, final @Nullable Member portsOf) {
+        final Matcher parts = HOST_OR_ADDRESS.matcher(text);
+        if (!parts.matches() || !isHost(parts.group(1))) {
+            throw new IllegalArgumentException("not an address: " + key + "=" + text
+                    + "; write HOST or HOST:PEER_PORT:CLIENT_PORT, and an IPv6 address in brackets");
+        }
+        if (parts.group(2) != null) {
+            return new Member(
+                    nodeId, parts.group(1), Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3)));
+        }
+        if (portsOf == null) {
+            throw new IllegalArgumentException("the ports of this node are not known: " + key + "=" + text
+                    + "; write HOST:PEER_PORT:CLIENT_PORT, because the node is not in the setting members");
+        }
+        return new Member(nodeId, text, portsOf.peerPort, portsOf.clientPort);
+    }
+
+    /** Returns {@code host:peerPort:clientPort}. */
+    public String address() {
+        return host + ":" + peerPort + ":" + clientPort;
+    }
+
+    PeerAddress peerAddress() {
+        return new PeerAddress(nodeId, host, peerPort);
+    }
+
+    /** Returns whether the host stands for all addresses of a machine, such as 0.0.0.0. Other machines cannot connect to it. */
+    boolean isWildcard() {
+        return WILDCARD.matcher(host).matches();
+    }
+
     /** Returns {@code host:clientPort}. */
     public String clientAddress() {
         return host + ":" + clientPort;
@@ -88,7 +132,7 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
     /** Returns the text form that {@link #parse} reads. */
     @Override
     public String toString() {
-        return nodeId + "=" + host + ":" + peerPort + ":" + clientPort;
+        return nodeId + "=" + address();
     }
 
     private static boolean isPort(final int port) {

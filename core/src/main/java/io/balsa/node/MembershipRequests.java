@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -41,10 +42,10 @@ final class MembershipRequests {
     /** A change that is in the log and not complete yet. */
     private record Change(long index, long term, CompletableFuture<Membership> done) {}
 
-    private final NodeConfig config;
     private final int nodeId;
     private final Raft raft;
     private final LogStore log;
+    private final Supplier<List<Member>> addresses;
     private final IntPredicate isConnected;
     private final IntPredicate isTooOld;
     private final MembershipCodec codec = new MembershipCodec();
@@ -59,6 +60,7 @@ final class MembershipRequests {
     /**
      * Creates the handler.
      *
+     * @param addresses returns the nodes whose addresses are known; any thread may call it
      * @param isConnected returns whether a node is connected
      * @param isTooOld returns whether a node is known to be too old for the active command version
      */
@@ -66,9 +68,10 @@ final class MembershipRequests {
             final NodeConfig config,
             final Raft raft,
             final LogStore log,
+            final Supplier<List<Member>> addresses,
             final IntPredicate isConnected,
             final IntPredicate isTooOld) {
-        this.config = config;
+        this.addresses = addresses;
         nodeId = config.nodeId();
         this.raft = raft;
         this.log = log;
@@ -97,9 +100,10 @@ final class MembershipRequests {
             }
             if (joins(operation)
                     && joiningId != 0
-                    && config.members().stream().noneMatch(member -> member.nodeId() == joiningId)) {
+                    && addresses.get().stream().noneMatch(member -> member.nodeId() == joiningId)) {
                 throw new IllegalArgumentException("no address is known of a node that is to join: nodeId=" + joiningId
-                        + ", members=" + config.members() + "; add it to the settings of all nodes first");
+                        + ", members=" + addresses.get()
+                        + "; start it with the setting advertise, or add it to the setting members of all nodes");
             }
         }
     }

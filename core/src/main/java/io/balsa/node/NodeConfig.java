@@ -2,7 +2,9 @@ package io.balsa.node;
 
 import io.balsa.disk.PathText;
 import io.balsa.log.SyncPolicy;
+import io.balsa.network.Announcement;
 import io.balsa.tls.TlsConfig;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -21,14 +24,22 @@ import org.jspecify.annotations.Nullable;
  * The settings of a node: its identity, its peers, its data directory and its limits.
  *
  * <p>They can be read from properties or set with a {@link Builder}. The keys are {@code cluster.id}, {@code node.id}, {@code members},
- * {@code first.members}, {@code data.dir}, {@code sync.policy}, {@code threading.mode}, and those of {@link TlsConfig} and
+ * {@code first.members}, {@code advertise}, {@code bind}, {@code data.dir}, {@code sync.policy}, {@code threading.mode}, and those of {@link TlsConfig} and
  * {@link NodeSetting}. An unknown key is an error, because a misspelled setting would have no effect.
  *
  * <p>Threading: immutable.
  */
 public final class NodeConfig {
-    private static final List<String> FIXED_KEYS =
-            List.of("cluster.id", "node.id", "members", "first.members", "data.dir", "sync.policy", "threading.mode");
+    private static final List<String> FIXED_KEYS = List.of(
+            "cluster.id",
+            "node.id",
+            "members",
+            "first.members",
+            "advertise",
+            "bind",
+            "data.dir",
+            "sync.policy",
+            "threading.mode");
 
     /** Matches quotes, a home directory, a URL, a variable, and a comment after the value. */
     private static final Pattern FOR_A_SHELL = Pattern.compile("^[\"'~]|^file:|\\$[{(A-Za-z]|^%\\w+%|\\s#");
@@ -41,6 +52,8 @@ public final class NodeConfig {
     private final int nodeId;
     private final List<Member> members;
     private final int[] firstMembers;
+    private final boolean isAdvertised;
+    private final @Nullable Member bound;
     private final Path dataDirectory;
     private final SyncPolicy syncPolicy;
     private final ThreadingMode threadingMode;
@@ -50,9 +63,10 @@ public final class NodeConfig {
     private NodeConfig(final Builder builder) {
         clusterId = builder.clusterId;
         nodeId = builder.nodeId;
-        members = List.copyOf(builder.members);
+        isAdvertised = !builder.advertise.isEmpty();
+        members = isAdvertised && nodeId > 0 ? withAdvertised(builder) : List.copyOf(builder.members);
         firstMembers = (builder.firstMembers.length == 0
-                        ? members.stream().mapToInt(Member::nodeId)
+                        ? builder.members.stream().mapToInt(Member::nodeId)
                         : Arrays.stream(builder.firstMembers))
                 .distinct()
                 .sorted()
@@ -63,6 +77,24 @@ public final class NodeConfig {
         tls = builder.tlsProperties.isEmpty() ? builder.tls : TlsConfig.ofProperties(builder.tlsProperties);
         numbers = new EnumMap<>(builder.numbers);
         check();
+        bound = builder.bind.isEmpty() ? null : Member.ofSetting("bind", builder.bind, nodeId, self());
+    }
+
+    private static List<Member> withAdvertised(final Builder builder) {
+        final List<Member> all = new ArrayList<>(builder.members);
+        final Member listed = find(all, builder.nodeId);
+        final Member self = Member.ofSetting("advertise", builder.advertise, builder.nodeId, listed);
+        if (self.isWildcard()
+                || self.address().getBytes(StandardCharsets.UTF_8).length > Announcement.MAX_ADDRESS_BYTES) {
+            throw new IllegalArgumentException("other machines cannot connect to this address: advertise="
+                    + builder.advertise + "; write a name or address of this machine, and use bind to listen on all");
+        }
+        if (listed == null) {
+            all.add(self);
+        } else {
+            all.set(all.indexOf(listed), self);
+        }
+        return List.copyOf(all);
     }
 
     /** Returns a builder with the default settings. */
@@ -99,7 +131,7 @@ public final class NodeConfig {
         return nodeId;
     }
 
-    /** Returns all members including this node, sorted by id. */
+    /** Returns the members in the settings, including this node. {@link NodeStatus#members} has the current ones. */
     public List<Member> members() {
         return members;
     }
@@ -112,12 +144,37 @@ public final class NodeConfig {
         return firstMembers.clone();
     }
 
-    /** Returns the member entry of this node. */
+    /** Returns the address at which others reach this node: that of {@code advertise}, or else its entry in {@code members}. */
     public Member self() {
-        return members.stream()
-                .filter(member -> member.nodeId() == nodeId)
+        return Objects.requireNonNull(member(nodeId), "the settings were checked");
+    }
+
+    /** Returns the entry of a node in {@link #members}, or null. */
+    @Nullable
+    Member member(final int memberId) {
+        return find(members, memberId);
+    }
+
+    private static @Nullable Member find(final List<Member> all, final int memberId) {
+        return all.stream()
+                .filter(member -> member.nodeId() == memberId)
                 .findFirst()
-                .orElseThrow();
+                .orElse(null);
+    }
+
+    /** Returns whether this node announces its address to the other members. */
+    boolean isAdvertised() {
+        return isAdvertised;
+    }
+
+    /** Returns whether {@code bind} is set. */
+    boolean isBound() {
+        return bound != null;
+    }
+
+    /** Returns the address on which this node listens: that of {@code bind}, or else {@link #self}. */
+    public Member listening() {
+        return bound == null ? self() : bound;
     }
 
     /** Returns the data directory. */
@@ -164,6 +221,12 @@ public final class NodeConfig {
         properties.setProperty(
                 "first.members",
                 Arrays.stream(firstMembers).mapToObj(Integer::toString).collect(Collectors.joining(",")));
+        if (isAdvertised) {
+            properties.setProperty("advertise", self().address());
+        }
+        if (bound != null) {
+            properties.setProperty("bind", bound.address());
+        }
         final String path = dataDirectory.toString();
         properties.setProperty("data.dir", isForAShell(path) ? asItStands(path) : path);
         properties.setProperty("sync.policy", syncPolicy.name());
@@ -191,16 +254,16 @@ public final class NodeConfig {
             throw new IllegalArgumentException(
                     "no cluster id: cluster.id=0; choose any other number, the same for all members");
         }
-        if (members.isEmpty()) {
+        if (members.isEmpty() || firstMembers.length == 0) {
             throw new IllegalArgumentException("setting missing: members");
         }
         if (nodeId == 0) {
             throw new IllegalArgumentException(
                     "setting missing: node.id; say which of the members this node is: members=" + members);
         }
-        if (members.stream().noneMatch(member -> member.nodeId() == nodeId)) {
-            throw new IllegalArgumentException(
-                    "this node is not among the members: node.id=" + nodeId + ", members=" + members);
+        if (member(nodeId) == null) {
+            throw new IllegalArgumentException("this node is not among the members: node.id=" + nodeId + ", members="
+                    + members + "; correct node.id, or set advertise for a node that joins a running cluster");
         }
         if (members.stream().map(Member::nodeId).distinct().count() != members.size()) {
             throw new IllegalArgumentException("a node id stands twice among the members: members=" + members);
@@ -229,6 +292,8 @@ public final class NodeConfig {
         private int nodeId;
         private final List<Member> members = new ArrayList<>();
         private int[] firstMembers = {};
+        private String advertise = "";
+        private String bind = "";
         private @Nullable Path dataDirectory;
         private SyncPolicy syncPolicy = SyncPolicy.EVERY_BATCH;
         private ThreadingMode threadingMode = ThreadingMode.SHARED;
@@ -250,7 +315,7 @@ public final class NodeConfig {
             return this;
         }
 
-        /** Sets all members including this node. */
+        /** Sets the members. They include this node, unless it has an {@linkplain #advertise advertised} address. */
         public Builder members(final Member... all) {
             members.clear();
             members.addAll(Arrays.asList(all));
@@ -258,11 +323,32 @@ public final class NodeConfig {
         }
 
         /**
-         * Sets the first members of the cluster. The default is all members. This setting must be the same on all nodes and must never
-         * change. Add later nodes only to the {@link #members}.
+         * Sets the first members of the cluster. The default is all {@link #members}. This setting must be the same on all nodes and must
+         * never change.
          */
         public Builder firstMembers(final int... nodeIds) {
             firstMembers = nodeIds.clone();
+            return this;
+        }
+
+        /**
+         * Sets the address at which other nodes and clients reach this node. The node announces it to all members, so their settings need not
+         * contain it. Use this for a node that joins a running cluster, or that has moved.
+         *
+         * @param address {@code host:peerPort:clientPort}, or only a host to keep the ports in {@link #members}; empty for none
+         */
+        public Builder advertise(final String address) {
+            advertise = address;
+            return this;
+        }
+
+        /**
+         * Sets the address on which this node listens, if it differs from the one that others connect to.
+         *
+         * @param address {@code host:peerPort:clientPort}, or only a host, such as {@code 0.0.0.0}; empty for the address of the node
+         */
+        public Builder bind(final String address) {
+            bind = address;
             return this;
         }
 
@@ -330,6 +416,8 @@ public final class NodeConfig {
                     }
                 }
                 case "first.members" -> firstMembers = ids(key, value);
+                case "advertise" -> advertise = value;
+                case "bind" -> bind = value;
                 case "data.dir" -> dataDirectory = directory(key, value);
                 case "sync.policy" -> syncPolicy = oneOf(SyncPolicy.class, key, value);
                 case "threading.mode" -> threadingMode = oneOf(ThreadingMode.class, key, value);

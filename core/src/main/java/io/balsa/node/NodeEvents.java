@@ -341,6 +341,41 @@ final class NodeEvents {
                 e.getMessage());
     }
 
+    static void addressLearned(final int nodeId, final Member member) {
+        log(System.Logger.Level.INFO, "node {0} uses an announced address: member={1}", nodeId, member);
+    }
+
+    /** @param isAnswered whether this node announces its own address again */
+    static void otherAddressAnnounced(final Member self, final String other, final boolean isAnswered) {
+        log(
+                System.Logger.Level.WARNING,
+                "node {0} has another address than the members know: own={1}, known={2}; {3}",
+                self.nodeId(),
+                self.address(),
+                other,
+                isAnswered
+                        ? "it announces its own. Make sure that no process with this node id runs at the other address"
+                        : "if another machine has replaced this one, stop this node. Otherwise set advertise");
+    }
+
+    static void addressesNotRead(final int nodeId, final Path file, final IOException e) {
+        log(
+                System.Logger.Level.WARNING,
+                "node {0} cannot read the announced addresses, and learns them from the members again: file={1}, cause={2}",
+                nodeId,
+                file,
+                e.getMessage());
+    }
+
+    static void addressesNotWritten(final int nodeId, final Path file, final IOException e) {
+        log(
+                System.Logger.Level.WARNING,
+                "node {0} cannot store the announced addresses, and will keep trying: file={1}, cause={2}",
+                nodeId,
+                file,
+                e.getMessage());
+    }
+
     static void closed(final int nodeId) {
         log(System.Logger.Level.INFO, "node {0} closed", nodeId);
     }

@@ -4,14 +4,11 @@ import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
 import io.balsa.client.IngressRing;
 import io.balsa.client.StatusSource;
-import io.balsa.codec.EntryFrame;
 import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.codec.sbe.client.SyncMode;
 import io.balsa.consensus.Raft;
-import io.balsa.consensus.RaftConfig;
 import io.balsa.disk.Disk;
-import io.balsa.disk.StorageIdentity;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.LogStore;
 import io.balsa.log.LogSyncAgent;
@@ -25,11 +22,9 @@ import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
 import io.balsa.network.PeerDispatcher;
 import io.balsa.network.PeerOrigins;
-import io.balsa.network.PeerPublisher;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.SnapshotPublisher;
 import io.balsa.network.Transport;
-import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.ReadQueue;
 import io.balsa.statemachine.SessionTable;
@@ -54,8 +49,6 @@ import org.agrona.concurrent.IdleStrategy;
 final class NodeParts implements AutoCloseable {
     /** Id of the only Raft group of a node. Messages contain it, so that several groups could share a process. */
     static final int GROUP_ID = 0;
-    /** Maximum initial memory for stored replies in bytes. The table grows if it needs more. */
-    private static final long MOST_INITIAL_REPLY_BYTES = 1 << 20;
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final NodeConfig config;
@@ -70,6 +63,8 @@ final class NodeParts implements AutoCloseable {
     private final LogOrigin origin;
     private final PeerOrigins peerOrigins;
     private final Raft raft;
+    private final AddressFile addressFile;
+    private final AddressExchange addresses;
     private final Administration administration;
     private final SegmentAgent segmentAgent;
     private final LogSyncAgent syncAgent;
@@ -102,12 +97,15 @@ final class NodeParts implements AutoCloseable {
             recovery = closing(NodeRecovery.open(environment, config));
             status.onLogOpened(recovery.log());
             arrivals = environment.arrivals();
-            raft = new Raft(raftConfig(config, environment), recovery.recoveredState());
+            raft = new Raft(PartSettings.raftConfig(config, environment), recovery.recoveredState());
             recovery.forEachMembershipEntry(raft::onMembershipEntry);
-            origin = recovery.openOrigin(speaks(ProtocolVersions.LOG_ORIGINS) ? environment::nextRandom : () -> 0);
+            origin = recovery.openOrigin(hasOrigins() ? environment::nextRandom : () -> 0);
             origin.onCommit(raft.commitIndex());
-            peerOrigins = peerOrigins();
-            administration = new Administration(config, raft, recovery.log(), this::isConnected, this::isTooOld);
+            peerOrigins = new PeerOrigins(config.nodeId(), raft.status(), origin);
+            addressFile = new AddressFile(config, environment.disk(), environment.clock(), recovery.identity());
+            addresses = new AddressExchange(config, raft.status(), addressFile, status::onMembers);
+            administration =
+                    new Administration(config, raft, recovery.log(), addresses, this::isConnected, this::isTooOld);
             segmentAgent = new SegmentAgent(recovery.log(), environment.clock());
             syncAgent = new LogSyncAgent(
                     recovery.log(), recovery.hardState(), config.syncPolicy(), environment.clock(), this::onSynced);
@@ -121,14 +119,24 @@ final class NodeParts implements AutoCloseable {
             apply = applyAgent(stateMachine, reads, egress, gatewayId);
             recovery.restore(apply);
             snapshots = new SnapshotWork(
-                    config, environment.clock(), recovery, origin, peerOrigins, raft, apply, egress, arrivals::wakeUp);
+                    config,
+                    addresses::nodeIds,
+                    environment.clock(),
+                    recovery,
+                    origin,
+                    peerOrigins,
+                    raft,
+                    apply,
+                    egress,
+                    arrivals::wakeUp);
             final ChangeRequests changes = new ChangeRequests(config.nodeId(), raft, administration, apply, egress);
-            newestCommandVersion = newestCommandVersion(stateMachine);
+            newestCommandVersion = PartSettings.newestCommandVersion(config, stateMachine);
             peerIndexes = new PeerIndexes(config, raft, peerOrigins, recovery.peerIndexes(), newestCommandVersion);
             states = new StateComparison(config, raft, peerOrigins, apply, counters);
             diskAgent = diskAgent(environment.disk());
             transport = transport(environment);
             clientPort = closing(environment.openClientPort(config, gatewayId, ingress, egress, statusSource()));
+            addresses.connect(transport, clientPort);
             final CommandVersions versions = commandVersions();
             final LeaderClock clock = clock(environment, versions, stateMachine);
             final WaitingReads waitingReads = waitingReads(environment, reads);
@@ -148,7 +156,7 @@ final class NodeParts implements AutoCloseable {
                     apply,
                     snapshots,
                     availabilityCheck(requests, waitingReads),
-                    new PeerExchange(raft, recovery, peerIndexes, states, originSearch(), versions),
+                    new PeerExchange(raft, recovery, peerIndexes, states, originSearch(), versions, addresses),
                     stageTimes,
                     status);
             metrics = metrics(environment.disk(), traffic);
@@ -253,37 +261,13 @@ final class NodeParts implements AutoCloseable {
         return new ApplyAgent(
                 recovery.log().newCursor(),
                 stateMachine,
-                new SessionTable(initialReplyBytes()),
+                new SessionTable(PartSettings.initialReplyBytes(config)),
                 new MembershipApplier(config.nodeId(), raft, recovery, administration),
                 reads,
                 egress,
                 gatewayId,
                 config.getInt(NodeSetting.APPLY_BATCH),
                 config.getInt(NodeSetting.MAX_RESPONSE_BYTES));
-    }
-
-    /** Returns the memory for a short reply to each command that the sessions may have in progress. */
-    private long initialReplyBytes() {
-        final long commands = config.get(NodeSetting.MAX_SESSIONS) * config.get(NodeSetting.SESSION_WINDOW);
-        return Math.min(MOST_INITIAL_REPLY_BYTES, commands * SessionTable.SHORT_REPLY_BYTES);
-    }
-
-    /**
-     * Returns whether this node supports a version of the peer protocol. With an older one in the settings, the node behaves like the release
-     * with that protocol.
-     */
-    private boolean speaks(final int version) {
-        return ProtocolVersions.upTo(config.getInt(NodeSetting.PEER_VERSION)).contain(version);
-    }
-
-    /**
-     * Returns the newest command version of this node. With an older peer protocol in the settings, the node behaves like the release with
-     * that protocol, which has no command versions.
-     */
-    private int newestCommandVersion(final StateMachine stateMachine) {
-        return speaks(ProtocolVersions.COMMAND_VERSIONS)
-                ? Math.min(stateMachine.commandVersion(), config.getInt(NodeSetting.MAX_COMMAND_VERSION))
-                : 0;
     }
 
     private CommandVersions commandVersions() {
@@ -299,25 +283,30 @@ final class NodeParts implements AutoCloseable {
     }
 
     private OriginSearch originSearch() {
-        return new OriginSearch(
-                config.nodeId(), raft, recovery.log(), origin, peerOrigins, speaks(ProtocolVersions.LOG_ORIGINS));
+        return new OriginSearch(config.nodeId(), raft, recovery.log(), origin, peerOrigins, hasOrigins());
     }
 
-    private PeerOrigins peerOrigins() {
-        return new PeerOrigins(
-                config.nodeId(),
-                raft.status(),
-                origin,
-                config.members().stream().mapToInt(Member::nodeId).toArray());
+    private boolean hasOrigins() {
+        return PartSettings.versions(config).contain(ProtocolVersions.LOG_ORIGINS);
     }
 
     private Transport transport(final Environment environment) {
         final LogStore log = recovery.log();
         final PeerDispatcher dispatcher = new PeerDispatcher(
-                raft, peerOrigins, log, snapshots.messages(), peerIndexes, states, GROUP_ID, networkCounters);
-        final NodeIdentity identity = new NodeIdentity(config.clusterId(), config.nodeId(), recovery.incarnation());
+                raft,
+                peerOrigins,
+                log,
+                snapshots.messages(),
+                peerIndexes,
+                states,
+                addresses,
+                GROUP_ID,
+                networkCounters);
+        final NodeIdentity identity = new NodeIdentity(
+                config.clusterId(), config.nodeId(), recovery.identity().incarnation());
         return peerOrigins.guard(
-                closing(environment.openTransport(config, identity, dispatcher, maxMessageLength(), networkCounters)),
+                closing(environment.openTransport(
+                        config, identity, dispatcher, PartSettings.maxMessageLength(config), networkCounters)),
                 GROUP_ID);
     }
 
@@ -361,8 +350,8 @@ final class NodeParts implements AutoCloseable {
                 administration,
                 gracefulStop,
                 new StrandedReads(reads, networkCounters, AvailabilityCheck.leaderWaitTicks(config)),
-                this::isConnected,
-                peerId -> peerOrigins.committedOriginOf(peerId).isKnown());
+                new FirstElection(config, raft, addresses::nodeIds, this::isConnected, this::hasLog),
+                this::isConnected);
     }
 
     private List<Metric> metrics(final Disk disk, final ClientTraffic traffic) {
@@ -394,6 +383,10 @@ final class NodeParts implements AutoCloseable {
         return transport.isConnected(peerId) && peerIndexes.hasHeardFrom(peerId);
     }
 
+    private boolean hasLog(final int peerId) {
+        return peerOrigins.committedOriginOf(peerId).isKnown();
+    }
+
     private boolean isTooOld(final int peerId) {
         return isConnected(peerId) && peerIndexes.commandVersionOf(peerId) < apply.commandVersion();
     }
@@ -405,42 +398,15 @@ final class NodeParts implements AutoCloseable {
     }
 
     private Agent diskAgent(final Disk disk) {
-        final List<Agent> agents = new ArrayList<>(List.of(snapshots.agent(), peerIndexes));
+        final List<Agent> agents = new ArrayList<>(List.of(snapshots.agent(), peerIndexes, addressFile));
         if (config.threadingMode() != ThreadingMode.SHARED) {
             agents.add(segmentAgent);
         }
         if (stageTimes.isOn()) {
-            final StorageIdentity identity =
-                    new StorageIdentity(config.clusterId(), config.nodeId(), recovery.incarnation());
             agents.add(closing(StageFileWriter.create(
-                    disk, config.dataDirectory().resolve(StageFile.NAME), identity, stageTimes)));
+                    disk, config.dataDirectory().resolve(StageFile.NAME), recovery.identity(), stageTimes)));
         }
         return new CompositeAgent(agents);
-    }
-
-    private int maxMessageLength() {
-        final int maxPayloadLength = config.getInt(NodeSetting.MAX_COMMAND_BYTES)
-                + EntryFrame.MAX_PAYLOAD_LENGTH
-                - EntryFrame.MAX_COMMAND_LENGTH;
-        return Math.max(
-                PeerPublisher.maxMessageLength(config.getInt(NodeSetting.APPEND_MAX_BYTES), maxPayloadLength),
-                SnapshotPublisher.maxMessageLength(SnapshotConfig.MAX_CHUNK_LENGTH));
-    }
-
-    private static RaftConfig raftConfig(final NodeConfig config, final Environment environment) {
-        return RaftConfig.builder(config.nodeId())
-                .ticks(config.getInt(NodeSetting.ELECTION_TICKS), config.getInt(NodeSetting.HEARTBEAT_TICKS))
-                .maxEntriesPerAppend(config.getInt(NodeSetting.APPEND_MAX_ENTRIES))
-                .maxInflightAppends(config.getInt(NodeSetting.INFLIGHT_MAX))
-                .maxUncommittedEntries(config.getInt(NodeSetting.UNCOMMITTED_MAX))
-                .eagerCommit(config.isOn(NodeSetting.EAGER_COMMIT))
-                .leaseDurationNs(LeadershipNotice.leaseNs(config))
-                .maxApplyAheadEntries(config.isOn(NodeSetting.APPLY_BEFORE_PERSIST) ? Integer.MAX_VALUE : 0)
-                .quietStart(true)
-                .stepDownOnRemoval(false)
-                .firstReadId(1 + (environment.nextRandom() >>> 1 & 0xFF_FFFF_FFFFL))
-                .seed(environment.nextRandom())
-                .build();
     }
 
     private StatusSource statusSource() {

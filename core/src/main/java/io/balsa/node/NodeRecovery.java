@@ -4,6 +4,7 @@ import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.TermTable;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
+import io.balsa.disk.StorageIdentity;
 import io.balsa.log.CutTail;
 import io.balsa.log.DataDirectory;
 import io.balsa.log.HardStateFile;
@@ -105,9 +106,9 @@ final class NodeRecovery implements AutoCloseable {
         }
     }
 
-    /** Returns the random number that identifies this data directory among all directories of the node. */
-    long incarnation() {
-        return directory.identity().incarnation();
+    /** Returns the owner of the data directory, and the random number that distinguishes it from other directories of this node. */
+    StorageIdentity identity() {
+        return directory.identity();
     }
 
     HardStateFile hardState() {

@@ -142,6 +142,8 @@ public enum NodeSetting {
     PEER_QUEUE_BYTES("peer.queue.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes queued per peer"),
     /** Length of the receive buffer for a peer. It grows for a single longer message. */
     PEER_RECEIVE_BYTES("peer.receive.bytes", 1 << 20, 64 << 10, 1 << 30, "bytes of a peer's receive buffer"),
+    /** 0: a node that accepts connections without TLS from other machines logs a warning at its start. */
+    NETWORK_TRUSTED("network.trusted", 0, 0, 1, "1 if everyone who can reach the ports may have full access"),
     /** 0: the node has no such port. Otherwise it listens on the same address as the client port. */
     MONITORING_PORT("monitoring.port", 0, 0, 65_535, "port for Prometheus and health checks, 0 for none"),
     /** 0: no stage times are recorded. Otherwise the newest ones are in the file {@link StageFile#NAME} of the data directory. */

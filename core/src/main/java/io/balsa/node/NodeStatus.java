@@ -13,6 +13,7 @@ import io.balsa.statemachine.StateMachine;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,6 +59,7 @@ public final class NodeStatus {
     private final AtomicLong logOrigin = new AtomicLong();
     private final AtomicInteger commandVersion = new AtomicInteger();
     private final AtomicReference<Membership> membership = new AtomicReference<>(Membership.NONE);
+    private final AtomicReference<List<Member>> members = new AtomicReference<>(List.of());
 
     /** @param clock clock of the duty cycle */
     NodeStatus(final NanoClock clock) {
@@ -161,6 +163,14 @@ public final class NodeStatus {
         return membership.getAcquire();
     }
 
+    /**
+     * Returns the current addresses of the nodes in the {@link #membership}, sorted by id. A node that has just joined is missing until it
+     * has announced its address.
+     */
+    public List<Member> members() {
+        return members.getAcquire();
+    }
+
     /** Returns the memory and disk space that the log uses. The settings limit both. */
     public LogUsage logUsage() {
         return Objects.requireNonNull(log, "a node that was launched has a log").usage();
@@ -200,6 +210,10 @@ public final class NodeStatus {
         return "role=" + role() + ", term=" + term() + ", leaderId=" + leaderId() + ", firstIndex=" + firstIndex()
                 + ", lastIndex=" + lastIndex() + ", commitIndex=" + commitIndex() + ", appliedIndex=" + appliedIndex()
                 + ", snapshotIndex=" + snapshotIndex() + ", " + membership();
+    }
+
+    void onMembers(final List<Member> addresses) {
+        members.setRelease(addresses);
     }
 
     void onLogOpened(final SegmentedLog opened) {

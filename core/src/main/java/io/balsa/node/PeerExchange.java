@@ -4,7 +4,7 @@ import io.balsa.consensus.Raft;
 
 /**
  * What the members tell each other besides the messages of the consensus core: how much of the log each one has had, which log it is,
- * which commands each one can apply, and hashes of their states.
+ * which commands each one can apply, hashes of their states, and their addresses.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -15,6 +15,7 @@ final class PeerExchange {
     private final StateComparison states;
     private final OriginSearch originSearch;
     private final CommandVersions commandVersions;
+    private final AddressExchange addresses;
 
     PeerExchange(
             final Raft raft,
@@ -22,13 +23,15 @@ final class PeerExchange {
             final PeerIndexes peerIndexes,
             final StateComparison states,
             final OriginSearch originSearch,
-            final CommandVersions commandVersions) {
+            final CommandVersions commandVersions,
+            final AddressExchange addresses) {
         this.raft = raft;
         this.recovery = recovery;
         this.peerIndexes = peerIndexes;
         this.states = states;
         this.originSearch = originSearch;
         this.commandVersions = commandVersions;
+        this.addresses = addresses;
     }
 
     /**
@@ -46,6 +49,7 @@ final class PeerExchange {
         originSearch.tick();
         commandVersions.tick();
         states.tick();
+        addresses.tick();
     }
 
     /** Returns the origin of this node's log, 0 if it has none yet. */

@@ -9,7 +9,7 @@ import io.balsa.network.PeerPublisher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.Agent;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +32,30 @@ final class PeerIndexes implements IndexReportHandler, Agent {
     /** Command version of a connected peer that has not reported one yet. */
     private static final int UNHEARD = -1;
 
+    /** What this node knows about another one. */
+    private static final class Peer {
+        private final int nodeId;
+        /** Last index that the peer has had. Written by the duty cycle and read by the thread that writes the file. */
+        private final AtomicLong heldIndex;
+        /** Last index that the peer has reported on its current connection. */
+        private long heardIndex;
+        /** Newest command version that the peer can apply, as reported on its current connection. */
+        private int commandVersion = UNHEARD;
+
+        private long writtenIndex;
+        private long toldIndex;
+
+        Peer(final int nodeId, final long storedIndex) {
+            this.nodeId = nodeId;
+            heldIndex = new AtomicLong(storedIndex);
+            writtenIndex = storedIndex;
+        }
+    }
+
     private final Raft raft;
     private final PeerOrigins origins;
     private final PeerIndexFile file;
     private final int nodeId;
-    private final int[] peerIds;
     private final int ticksBetween;
     /**
      * Whether this node reports how much of the log it has. A node that does not wait for syncs may lose entries in a power cut, so it
@@ -44,19 +63,10 @@ final class PeerIndexes implements IndexReportHandler, Agent {
      */
     private final boolean promises;
 
-    /** Last index that each peer has had. Written by the duty cycle and read by the thread that writes the file. */
-    private final AtomicLongArray heldIndexes;
-
-    /** Last index that each peer has reported on its current connection. */
-    private final long[] heardIndexes;
-
-    /** Newest command version that each peer can apply, as reported on its current connection. */
-    private final int[] commandVersions;
-
     private final int ownCommandVersion;
+    /** The nodes in the file, and those that were connected since the start. A new one replaces the array. */
+    private volatile Peer[] known;
 
-    private final long[] writtenIndexes;
-    private final long[] toldIndexes;
     private @Nullable PeerPublisher peers;
     private long ownIndex;
     private long ticks;
@@ -75,19 +85,13 @@ final class PeerIndexes implements IndexReportHandler, Agent {
         nodeId = config.nodeId();
         ticksBetween = config.getInt(NodeSetting.ELECTION_TICKS);
         promises = config.syncPolicy() != SyncPolicy.NEVER;
-        peerIds = config.members().stream()
-                .mapToInt(Member::nodeId)
-                .filter(peerId -> peerId != nodeId)
-                .toArray();
-        writtenIndexes = Arrays.stream(peerIds).mapToLong(file::indexOf).toArray();
-        heldIndexes = new AtomicLongArray(writtenIndexes);
+        known = Arrays.stream(file.peerIds())
+                .mapToObj(peerId -> new Peer(peerId, file.indexOf(peerId)))
+                .toArray(Peer[]::new);
         final Path damaged = file.damagedPath();
         if (damaged != null) {
             NodeEvents.memoryDamaged(nodeId, damaged);
         }
-        toldIndexes = new long[peerIds.length];
-        heardIndexes = new long[peerIds.length];
-        commandVersions = new int[peerIds.length];
         ownCommandVersion = commandVersion;
     }
 
@@ -101,36 +105,40 @@ final class PeerIndexes implements IndexReportHandler, Agent {
         ownIndex = promises ? durablyCommittedIndex : 0;
         ticks++;
         final boolean isDue = ticks % ticksBetween == 0;
-        for (int slot = 0; slot < peerIds.length; slot++) {
-            remember(slot);
-            if (toldIndexes[slot] == UNTOLD || (isDue && toldIndexes[slot] < ownIndex)) {
-                tell(slot);
+        for (final Peer peer : known) {
+            remember(peer);
+            if (peer.toldIndex == UNTOLD || (isDue && peer.toldIndex < ownIndex)) {
+                tell(peer);
             }
         }
     }
 
     @Override
     public void onPeerConnected(final int peerId) {
-        final int slot = slotOf(peerId);
-        if (slot >= 0) {
-            toldIndexes[slot] = UNTOLD;
-            heardIndexes[slot] = 0;
-            commandVersions[slot] = UNHEARD;
-            tell(slot);
+        Peer peer = peer(peerId);
+        if (peer == null) {
+            peer = new Peer(peerId, 0);
+            final Peer[] more = Arrays.copyOf(known, known.length + 1);
+            more[more.length - 1] = peer;
+            known = more;
         }
+        peer.toldIndex = UNTOLD;
+        peer.heardIndex = 0;
+        peer.commandVersion = UNHEARD;
+        tell(peer);
     }
 
-    private void tell(final int slot) {
+    private void tell(final Peer peer) {
         if (peers != null
-                && peers.sendIndexReport(peerIds[slot], ownIndex, heldIndexes.getPlain(slot), ownCommandVersion)) {
-            toldIndexes[slot] = ownIndex;
+                && peers.sendIndexReport(peer.nodeId, ownIndex, peer.heldIndex.getPlain(), ownCommandVersion)) {
+            peer.toldIndex = ownIndex;
         }
     }
 
     /** Returns the newest command version that a peer can apply. Negative if it has not reported one on the current connection. */
     int commandVersionOf(final int peerId) {
-        final int slot = slotOf(peerId);
-        return slot < 0 ? UNHEARD : commandVersions[slot];
+        final Peer peer = peer(peerId);
+        return peer == null ? UNHEARD : peer.commandVersion;
     }
 
     /** Returns whether a peer has reported its newest command version on the current connection. */
@@ -141,11 +149,11 @@ final class PeerIndexes implements IndexReportHandler, Agent {
     @Override
     public void onIndexReport(
             final int from, final long heldIndex, final long rememberedIndex, final int commandVersion) {
-        final int slot = slotOf(from);
-        if (slot >= 0) {
-            commandVersions[slot] = commandVersion;
-            heardIndexes[slot] = heldIndex;
-            remember(slot);
+        final Peer peer = peer(from);
+        if (peer != null) {
+            peer.commandVersion = commandVersion;
+            peer.heardIndex = heldIndex;
+            remember(peer);
         }
         raft.onRecalled(rememberedIndex);
     }
@@ -154,19 +162,19 @@ final class PeerIndexes implements IndexReportHandler, Agent {
      * Stores the reported index, but only if the peer has the same log. A node without a log may hear about another log that it will never
      * get. The index in that log has no meaning here.
      */
-    private void remember(final int slot) {
-        if (heardIndexes[slot] > heldIndexes.getPlain(slot) && origins.isSame(peerIds[slot])) {
-            heldIndexes.setRelease(slot, heardIndexes[slot]);
+    private void remember(final Peer peer) {
+        if (peer.heardIndex > peer.heldIndex.getPlain() && origins.isSame(peer.nodeId)) {
+            peer.heldIndex.setRelease(peer.heardIndex);
         }
     }
 
-    private int slotOf(final int peerId) {
-        for (int slot = 0; slot < peerIds.length; slot++) {
-            if (peerIds[slot] == peerId) {
-                return slot;
+    private @Nullable Peer peer(final int peerId) {
+        for (final Peer peer : known) {
+            if (peer.nodeId == peerId) {
+                return peer;
             }
         }
-        return -1;
+        return null;
     }
 
     @Override
@@ -177,11 +185,11 @@ final class PeerIndexes implements IndexReportHandler, Agent {
     /** Writes new values to the file. Always returns 0, because no thread waits for more work. */
     @Override
     public int doWork() {
-        for (int slot = 0; slot < peerIds.length; slot++) {
-            final long index = heldIndexes.getAcquire(slot);
-            if (index > writtenIndexes[slot]) {
-                writtenIndexes[slot] = index;
-                write(slot, index);
+        for (final Peer peer : known) {
+            final long index = peer.heldIndex.getAcquire();
+            if (index > peer.writtenIndex) {
+                peer.writtenIndex = index;
+                write(peer.nodeId, index);
             }
         }
         return 0;
@@ -190,9 +198,9 @@ final class PeerIndexes implements IndexReportHandler, Agent {
     /**
      * Writes a value. If this fails, for example because of a full disk, the value is kept in memory, and the next value is written again.
      */
-    private void write(final int slot, final long index) {
+    private void write(final int peerId, final long index) {
         try {
-            file.write(peerIds[slot], index);
+            file.write(peerId, index);
             hasFailed = false;
         } catch (final IOException e) {
             if (!hasFailed) {

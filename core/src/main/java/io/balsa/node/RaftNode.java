@@ -268,9 +268,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Changes the members of the cluster. New nodes must be in the {@link NodeConfig#members} of all nodes, which contain the addresses,
-     * but not in the {@link NodeConfig#firstMembers}. First restart the old nodes one after the other with these settings, then start the
-     * new nodes, and then call this method.
+     * Changes the members of the cluster. First start each new node with an {@linkplain NodeConfig.Builder#advertise advertised} address
+     * and the same {@link NodeConfig#firstMembers} as the others. {@link io.balsa.client.ClusterChange#join} provides its id and settings.
      *
      * <p>When the future is complete, a majority of the new voters knows that the change is committed. Nodes that are no longer voters may
      * then be closed, including this one. The others will have a leader as long as a majority of them runs. So each new voter that is

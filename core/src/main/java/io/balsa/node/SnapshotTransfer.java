@@ -11,6 +11,7 @@ import io.balsa.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
@@ -48,7 +49,7 @@ final class SnapshotTransfer implements Agent {
     private static final int BATCH = 16;
 
     private final int nodeId;
-    private final int[] memberIds;
+    private final Supplier<int[]> nodeIds;
     private final boolean prefersFollowers;
     private final SnapshotStore store;
     private final NanoClock clock;
@@ -81,19 +82,21 @@ final class SnapshotTransfer implements Agent {
     /**
      * Creates an idle agent.
      *
+     * @param nodeIds returns the ids of this node and its peers
      * @param in messages from the consensus thread
      * @param out messages to the consensus thread
      * @param wakeup called after a message to the consensus thread
      */
     SnapshotTransfer(
             final NodeConfig config,
+            final Supplier<int[]> nodeIds,
             final NanoClock clock,
             final SnapshotStore store,
             final SnapshotRing in,
             final SnapshotRing out,
             final Runnable wakeup) {
         nodeId = config.nodeId();
-        memberIds = config.members().stream().mapToInt(Member::nodeId).toArray();
+        this.nodeIds = nodeIds;
         prefersFollowers = config.isOn(NodeSetting.SNAPSHOT_FROM_FOLLOWERS);
         this.store = store;
         this.clock = clock;
@@ -286,7 +289,7 @@ final class SnapshotTransfer implements Agent {
      * disconnected members have time to return.
      */
     private void onAway(final int from) {
-        if (from == sourceId && unanswered < memberIds.length - 1) {
+        if (from == sourceId && unanswered < nodeIds.get().length - 1) {
             askAnother();
         }
     }
@@ -344,7 +347,7 @@ final class SnapshotTransfer implements Agent {
         if (id == null) {
             return;
         }
-        final boolean nobodyHasIt = ++unanswered > Math.max(PATIENCE, memberIds.length);
+        final boolean nobodyHasIt = ++unanswered > Math.max(PATIENCE, nodeIds.get().length);
         final SnapshotId other = instead;
         if (other != null && (nobodyHasIt || receiver.wantedPart() == 0)) {
             unanswered = nobodyHasIt ? 0 : unanswered;
@@ -367,6 +370,7 @@ final class SnapshotTransfer implements Agent {
 
     /** Returns the id of the next member that is not this node. If possible, it is also not the excluded one. */
     private int memberAfter(final int memberId, final int leftOut) {
+        final int[] memberIds = nodeIds.get();
         int position = 0;
         while (position < memberIds.length && memberIds[position] != memberId) {
             position++;

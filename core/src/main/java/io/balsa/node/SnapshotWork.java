@@ -10,6 +10,7 @@ import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.SnapshotAgent;
+import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.CompositeAgent;
 import org.agrona.concurrent.IdleStrategy;
@@ -46,6 +47,7 @@ final class SnapshotWork {
 
     SnapshotWork(
             final NodeConfig config,
+            final Supplier<int[]> nodeIds,
             final NanoClock clock,
             final NodeRecovery recovery,
             final LogOrigin origin,
@@ -60,7 +62,7 @@ final class SnapshotWork {
         final SnapshotRing in = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
         final SnapshotRing out = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
         writer = new SnapshotAgent(store, wakeConsensus);
-        transfer = new SnapshotTransfer(config, clock, store, in, out, wakeConsensus);
+        transfer = new SnapshotTransfer(config, nodeIds, clock, store, in, out, wakeConsensus);
         final PacedSnapshotAgent paced =
                 new PacedSnapshotAgent(writer, clock, config.get(NodeSetting.SNAPSHOT_WRITE_BYTES));
         idleStrategy = new ParkingIdle(() -> transfer.isUnderWay() || paced.isWaiting());

@@ -9,6 +9,7 @@ import io.balsa.network.StateHashHandler;
 import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.StateHashes;
 import io.balsa.statemachine.StateMachine;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Both have applied the entries since their last start or snapshot, and not only received the state.
  * </ul>
  *
- * <p>Threading: the consensus duty cycle. Allocates memory only for a report.
+ * <p>Threading: the consensus duty cycle. Allocates memory only for a report or a new peer.
  */
 final class StateComparison implements StateHashHandler {
     private final int nodeId;
@@ -33,7 +34,9 @@ final class StateComparison implements StateHashHandler {
     private final ApplyAgent apply;
     private final StateHashes own;
     private final NodeCounters counters;
-    private final Replica[] others;
+    /** All nodes that were connected since the start. */
+    private Replica[] others = {};
+
     private long comparedIndex;
     private @Nullable PeerPublisher publisher;
 
@@ -70,10 +73,6 @@ final class StateComparison implements StateHashHandler {
         this.counters = counters;
         own = apply.hashes();
         own.takeEvery(config.get(NodeSetting.STATE_COMPARE_ENTRIES));
-        others = config.members().stream()
-                .filter(member -> member.nodeId() != nodeId)
-                .map(member -> new Replica(member.nodeId()))
-                .toArray(Replica[]::new);
     }
 
     /** Sets the connection to the other nodes. Called before the first duty cycle. */
@@ -164,6 +163,9 @@ final class StateComparison implements StateHashHandler {
         if (other != null) {
             other.toldIndex = 0;
             other.heardIndex = 0;
+        } else {
+            others = Arrays.copyOf(others, others.length + 1);
+            others[others.length - 1] = new Replica(peerId);
         }
     }
 

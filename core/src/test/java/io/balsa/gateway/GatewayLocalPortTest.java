@@ -10,8 +10,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class GatewayLocalPortTest {
-    private final GatewayLocalPort port = new GatewayLocalPort(
-            GatewayConfig.builder(new InetSocketAddress(0), 1, 1, 1).build(), () -> {});
+    private final GatewayConfig config =
+            GatewayConfig.builder(new InetSocketAddress(0), 1, 1, 1).build();
+    private final GatewayLocalPort port = new GatewayLocalPort(config, new ClientAddresses(config), () -> {});
 
     /** Otherwise a client that keeps trying would fill the memory, because a node does not accept clients after a fatal error. */
     @Test

@@ -55,7 +55,7 @@ class RudeClientTest {
         final SessionRoutes routes = new SessionRoutes(2);
         final ConnectionTable table =
                 new ConnectionTable(2, new ConnectionBuffers(32 * 1024, Long.MAX_VALUE), routes, counters);
-        final ReplyWriter writer = new ReplyWriter(config, table, counters);
+        final ReplyWriter writer = new ReplyWriter(config, new ClientAddresses(config), table, counters);
         final RequestDispatcher dispatcher = new RequestDispatcher(
                 config,
                 new IngressRing(1 << 16),

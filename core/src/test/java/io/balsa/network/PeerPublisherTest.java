@@ -32,6 +32,7 @@ class PeerPublisherTest {
             received,
             received,
             received,
+            AnnouncementHandler.NONE,
             GROUP,
             counters);
 

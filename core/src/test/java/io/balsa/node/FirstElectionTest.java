@@ -22,13 +22,14 @@ class FirstElectionTest {
             .build();
     private final int maxElectionTicks = 2 * config.getInt(NodeSetting.ELECTION_TICKS);
     private final int waitTicks = FirstElection.MAX_WAIT_MS / config.getInt(NodeSetting.TICK_MS);
+    private int[] nodeIds = {1, 2, 3};
     private int connectedId;
 
     @Test
     void shouldStartANewClusterWhenTheOthersDoNotRunYet() {
         final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
         final FirstElection election =
-                new FirstElection(config, raft, nodeId -> nodeId == connectedId, nodeId -> false);
+                new FirstElection(config, raft, () -> nodeIds, nodeId -> nodeId == connectedId, nodeId -> false);
         connectedId = 2;
         tick(raft, election, waitTicks - 1);
         assertThat(raft.role()).isEqualTo(Role.FOLLOWER);
@@ -41,7 +42,7 @@ class FirstElectionTest {
     @Test
     void shouldNotWaitLongerWhenTheOthersAreConnected() {
         final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
-        final FirstElection election = new FirstElection(config, raft, nodeId -> true, nodeId -> false);
+        final FirstElection election = new FirstElection(config, raft, () -> nodeIds, nodeId -> true, nodeId -> false);
 
         tick(raft, election, maxElectionTicks);
 
@@ -52,7 +53,8 @@ class FirstElectionTest {
     @Test
     void shouldStartNoNewClusterWhenAnotherMemberHasALog() {
         final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
-        final FirstElection election = new FirstElection(config, raft, nodeId -> true, nodeId -> nodeId == 3);
+        final FirstElection election =
+                new FirstElection(config, raft, () -> nodeIds, nodeId -> true, nodeId -> nodeId == 3);
 
         tick(raft, election, 100 * waitTicks);
 
@@ -73,8 +75,26 @@ class FirstElectionTest {
                 .set(NodeSetting.ELECTION_TICKS, 2L * waitTicks)
                 .build();
         final Raft raft = raft(slow, RecoveredState.empty(Membership.ofVoters(1)));
-        final FirstElection election = new FirstElection(slow, raft, nodeId -> nodeId == 3, nodeId -> nodeId == 3);
+        final FirstElection election =
+                new FirstElection(slow, raft, () -> nodeIds, nodeId -> nodeId == 3, nodeId -> nodeId == 3);
 
+        tick(raft, election, 100 * waitTicks);
+
+        assertThat(raft.role()).isEqualTo(Role.FOLLOWER);
+    }
+
+    /** The addresses of nodes that joined were on the lost disk, and not in the settings. */
+    @Test
+    void shouldStartNoNewClusterWhenAMemberWithALogIntroducesItself() {
+        final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
+        nodeIds = new int[] {1};
+        final FirstElection election = new FirstElection(
+                config, raft, () -> nodeIds, nodeId -> nodeId == connectedId, nodeId -> nodeId == connectedId);
+        tick(raft, election, config.getInt(NodeSetting.ELECTION_TICKS) - 2);
+
+        nodeIds = new int[] {1, 2};
+        tick(raft, election, maxElectionTicks);
+        connectedId = 2;
         tick(raft, election, 100 * waitTicks);
 
         assertThat(raft.role()).isEqualTo(Role.FOLLOWER);
@@ -85,7 +105,7 @@ class FirstElectionTest {
         final TermTable terms = new TermTable();
         terms.append(1, 1);
         final Raft raft = raft(RecoveredState.of(Membership.ofVoters(1), 1, 1, terms));
-        final FirstElection election = new FirstElection(config, raft, nodeId -> false, nodeId -> false);
+        final FirstElection election = new FirstElection(config, raft, () -> nodeIds, nodeId -> false, nodeId -> false);
 
         tick(raft, election, maxElectionTicks);
 

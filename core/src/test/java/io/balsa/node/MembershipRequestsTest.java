@@ -36,8 +36,8 @@ class MembershipRequestsTest {
             new Raft(RaftConfig.builder(1).preVote(false).build(), RecoveredState.empty(Membership.ofVoters(1)));
     private final CompletableFuture<Membership> change = new CompletableFuture<>();
     private boolean isConnected = true;
-    private final MembershipRequests requests =
-            new MembershipRequests(config, raft, doingNothing(LogStore.class), nodeId -> isConnected, nodeId -> false);
+    private final MembershipRequests requests = new MembershipRequests(
+            config, raft, doingNothing(LogStore.class), config::members, nodeId -> isConnected, nodeId -> false);
     private long sequence;
 
     private static <T> T doingNothing(final Class<T> type) {
@@ -128,7 +128,7 @@ class MembershipRequestsTest {
         leader.onPersisted(sequence);
         leader.onVoteReply(2, leader.term(), false, true);
         final MembershipRequests removals = new MembershipRequests(
-                config, leader, doingNothing(LogStore.class), nodeId -> nodeId == 2, nodeId -> false);
+                config, leader, doingNothing(LogStore.class), config::members, nodeId -> nodeId == 2, nodeId -> false);
 
         assertThat(refusalOf(removals, 2)).isEqualTo(Refusal.NOT_CONNECTED);
         assertThat(refusalOf(removals, 3)).as("allowed once the term has begun").isEqualTo(Refusal.NO_OWN_TERM_COMMIT);
@@ -141,8 +141,8 @@ class MembershipRequestsTest {
     @Test
     void shouldKeepAVoterUntilTheOthersHaveTheLog() {
         final Raft leader = leaderOf(Membership.ofVoters(1, 2, 3));
-        final MembershipRequests removals =
-                new MembershipRequests(config, leader, doingNothing(LogStore.class), nodeId -> true, nodeId -> false);
+        final MembershipRequests removals = new MembershipRequests(
+                config, leader, doingNothing(LogStore.class), config::members, nodeId -> true, nodeId -> false);
         final CompletableFuture<Membership> done = new CompletableFuture<>();
 
         removals.begin(MembershipChange.of(Operation.REMOVE, 2), done);
@@ -160,7 +160,7 @@ class MembershipRequestsTest {
         final Raft leader = leaderOf(
                 MembershipChanger.apply(Membership.ofVoters(1, 2, 3), MembershipChange.of(Operation.ADD_LEARNER, 4)));
         final MembershipRequests replacements = new MembershipRequests(
-                config, leader, doingNothing(LogStore.class), nodeId -> nodeId != 3, nodeId -> false);
+                config, leader, doingNothing(LogStore.class), config::members, nodeId -> nodeId != 3, nodeId -> false);
         final CompletableFuture<Membership> done = new CompletableFuture<>();
 
         replacements.begin(

@@ -76,7 +76,9 @@ class SnapshotTransferTest {
                     .dataDirectory(Path.of("/data"))
                     .set(NodeSetting.SNAPSHOT_FROM_FOLLOWERS, prefersFollowers ? 1 : 0)
                     .build();
-            transfer = new SnapshotTransfer(config, () -> nowNs, store, in, out, () -> {});
+            final int[] nodeIds =
+                    config.members().stream().mapToInt(Member::nodeId).toArray();
+            transfer = new SnapshotTransfer(config, () -> nodeIds, () -> nowNs, store, in, out, () -> {});
         }
 
         private SnapshotId take(final long index) throws IOException {

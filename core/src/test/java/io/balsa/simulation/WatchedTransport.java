@@ -1,10 +1,13 @@
 package io.balsa.simulation;
 
+import io.balsa.network.Announcement;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
+import io.balsa.network.PeerAddress;
 import io.balsa.network.Transport;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import org.agrona.DirectBuffer;
 
 /**
@@ -48,6 +51,11 @@ final class WatchedTransport implements Transport {
             }
 
             @Override
+            public boolean onIntroduction(final Announcement announcement) {
+                return handler.onIntroduction(announcement);
+            }
+
+            @Override
             public void onPeerConnected(final int peerId) {
                 handler.onPeerConnected(peerId);
             }
@@ -73,6 +81,16 @@ final class WatchedTransport implements Transport {
     @Override
     public int version(final int peerId) {
         return transport.version(peerId);
+    }
+
+    @Override
+    public void setPeers(final Collection<PeerAddress> peers) {
+        transport.setPeers(peers);
+    }
+
+    @Override
+    public void introduce(final Announcement own) {
+        transport.introduce(own);
     }
 
     @Override

@@ -91,7 +91,7 @@ public final class EtcdGateway implements KvGateway {
             methods.addAll(new MaintenanceService(node, store, headers, cluster, changes).methods());
             final int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
             final InetSocketAddress address =
-                    new InetSocketAddress(node.config().self().host(), settings.port());
+                    new InetSocketAddress(node.config().listening().host(), settings.port());
             try {
                 server = new ApiServer(address, threads, settings, methods, NodePages.of(node));
             } catch (final IOException e) {

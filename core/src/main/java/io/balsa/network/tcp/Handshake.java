@@ -3,19 +3,23 @@ package io.balsa.network.tcp;
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.HelloEncoder;
+import io.balsa.codec.sbe.peer.IntroductionEncoder;
 import io.balsa.codec.sbe.peer.KeepAliveEncoder;
 import io.balsa.codec.sbe.peer.MessageHeaderEncoder;
 import io.balsa.codec.sbe.peer.RefusedEncoder;
 import io.balsa.codec.sbe.peer.WelcomeEncoder;
+import io.balsa.network.Announcement;
 import io.balsa.network.NodeIdentity;
 import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the messages about a connection: Hello, Welcome, Refused and KeepAlive.
+ * Encodes the messages about a connection: Hello, Welcome, Refused, Introduction and KeepAlive.
  *
  * <pre>
  *   node 3 (connects)                          node 1
@@ -31,6 +35,8 @@ final class Handshake {
     static final int MAX_REASON_LENGTH = 512;
     /** Length of a Hello in bytes. */
     static final int HELLO_LENGTH = PeerMessage.BLOCK_OFFSET + HelloEncoder.BLOCK_LENGTH;
+    /** Length of an Introduction in bytes, which is the longest message that starts a connection. */
+    static final int INTRODUCTION_LENGTH = PeerMessage.BLOCK_OFFSET + IntroductionEncoder.BLOCK_LENGTH;
     /** Length of the longest handshake message in bytes, which is a Refused. */
     static final int MAX_LENGTH = PeerMessage.BLOCK_OFFSET
             + RefusedEncoder.BLOCK_LENGTH
@@ -47,6 +53,7 @@ final class Handshake {
     private final WelcomeEncoder welcome = new WelcomeEncoder();
     private final RefusedEncoder refused = new RefusedEncoder();
     private final KeepAliveEncoder keepAlive = new KeepAliveEncoder();
+    private @Nullable Announcement announcement;
 
     Handshake(final NodeIdentity identity, final ProtocolVersions versions) {
         this.identity = identity;
@@ -73,6 +80,29 @@ final class Handshake {
                 .oldestVersion(versions.oldest())
                 .newestVersion(versions.newest());
         return seal(hello.encodedLength());
+    }
+
+    /** Sets the address with which this node introduces itself. */
+    void announce(final Announcement own) {
+        announcement = own;
+    }
+
+    /** Returns whether this node introduces itself to peers that are not connected. */
+    boolean isAnnouncing() {
+        return announcement != null;
+    }
+
+    ByteBuffer introduction(final int targetId) {
+        final Announcement own =
+                Objects.requireNonNull(announcement, "only a node with an announcement introduces itself");
+        new IntroductionEncoder()
+                .wrapAndApplyHeader(message, PeerMessage.HEADER_OFFSET, header)
+                .clusterId(identity.clusterId())
+                .nodeId(identity.nodeId())
+                .targetId(targetId)
+                .generation(own.generation())
+                .address(own.address());
+        return seal(IntroductionEncoder.BLOCK_LENGTH);
     }
 
     ByteBuffer welcome(final int version) {

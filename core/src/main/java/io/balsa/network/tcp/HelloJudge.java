@@ -1,7 +1,10 @@
 package io.balsa.network.tcp;
 
 import io.balsa.codec.sbe.peer.HelloDecoder;
+import io.balsa.codec.sbe.peer.IntroductionDecoder;
 import io.balsa.monitoring.LoggedReasons;
+import io.balsa.network.Announcement;
+import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
@@ -26,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The newer connection replaces the older one, because the older one may be dead: the other node may have restarted without this node's
  * knowledge. An older connection must not replace a newer one. Otherwise a delayed Hello would break the connection that replaced it.
  *
+ * <p>Any node of the cluster may send an Introduction, even if it is not known yet. It is ignored while that node has a connection. So a copy
+ * of a running node cannot replace its address in this way.
+ *
  * <p>Threading: the transport's thread.
  */
 final class HelloJudge {
@@ -33,19 +39,29 @@ final class HelloJudge {
 
     private final Handshake handshake;
     private final Int2ObjectHashMap<PeerLink> links;
+    private final FrameHandler handler;
     private final NetworkCounters counters;
     private final HelloDecoder hello = new HelloDecoder();
     private final LoggedReasons refusals = new LoggedReasons();
 
-    HelloJudge(final Handshake handshake, final Int2ObjectHashMap<PeerLink> links, final NetworkCounters counters) {
+    HelloJudge(
+            final Handshake handshake,
+            final Int2ObjectHashMap<PeerLink> links,
+            final FrameHandler handler,
+            final NetworkCounters counters) {
         this.handshake = handshake;
         this.links = links;
+        this.handler = handler;
         this.counters = counters;
     }
 
     /** Accepts or rejects a connection, after its first message has arrived. */
     void onHello(final SocketChannel channel, final SelectionKey key, final HandshakeReader message)
             throws IOException {
+        if (message.is(IntroductionDecoder.TEMPLATE_ID, IntroductionDecoder.BLOCK_LENGTH)) {
+            onIntroduction(channel, message);
+            return;
+        }
         if (!message.is(HelloDecoder.TEMPLATE_ID, HelloDecoder.BLOCK_LENGTH)) {
             counters.increment(NetworkCounter.BAD_HANDSHAKES);
             PeerSockets.close(channel);
@@ -63,6 +79,35 @@ final class HelloJudge {
         }
     }
 
+    private void onIntroduction(final SocketChannel channel, final HandshakeReader message) throws IOException {
+        final IntroductionDecoder from = new IntroductionDecoder()
+                .wrap(message.buffer(), PeerMessage.BLOCK_OFFSET, IntroductionDecoder.BLOCK_LENGTH, message.version());
+        final String refusal = refusal(channel, from);
+        if (refusal != null) {
+            refuse(channel, refusal);
+            return;
+        }
+        PeerSockets.close(channel);
+        final Announcement announcement = new Announcement(from.nodeId(), from.generation(), from.address());
+        final PeerLink link = links.get(from.nodeId());
+        final boolean isConnected = link != null && link.isConnected();
+        if (!isConnected && !(announcement.isInRange() && handler.onIntroduction(announcement))) {
+            counters.increment(NetworkCounter.BAD_HANDSHAKES);
+        }
+    }
+
+    private @Nullable String refusal(final SocketChannel channel, final IntroductionDecoder from) {
+        final String misdirected = misdirected(from.clusterId(), from.nodeId(), from.targetId());
+        if (misdirected != null) {
+            return misdirected;
+        }
+        if (!handshake.versions().contain(ProtocolVersions.ANNOUNCEMENTS)) {
+            return "nodeId=" + from.targetId() + " accepts no address of nodeId=" + from.nodeId() + ": versions="
+                    + handshake.versions() + "; start it without peer.version, or write the address into its members";
+        }
+        return NodeCertificate.mismatch(channel, from.clusterId(), from.nodeId());
+    }
+
     /** A connection has not begun with a Hello. */
     void onNoHello(final SocketChannel channel, final HandshakeReader message) {
         if (TlsRecord.isHandshake(message.buffer().getShort(0, ByteOrder.BIG_ENDIAN))) {
@@ -76,16 +121,26 @@ final class HelloJudge {
                 + "; start the older node without peer.version, or first upgrade it to an intermediate release";
     }
 
+    /** Returns why a message is not meant for this node, or null. */
+    private @Nullable String misdirected(final long clusterId, final int from, final int targetId) {
+        final NodeIdentity self = handshake.identity();
+        if (clusterId != self.clusterId()) {
+            return "another cluster: node " + from + " belongs to clusterId=" + clusterId + ", node " + self.nodeId()
+                    + " to clusterId=" + self.clusterId() + "; check cluster.id and the members list";
+        }
+        if (targetId != self.nodeId()) {
+            return "another node: node " + from + " expects nodeId=" + targetId + ", this is nodeId=" + self.nodeId()
+                    + "; check the members list";
+        }
+        return null;
+    }
+
     private @Nullable String refusal(final SocketChannel channel, final @Nullable PeerLink link) {
         final NodeIdentity self = handshake.identity();
         final int from = hello.nodeId();
-        if (hello.clusterId() != self.clusterId()) {
-            return "another cluster: node " + from + " belongs to clusterId=" + hello.clusterId() + ", node "
-                    + self.nodeId() + " to clusterId=" + self.clusterId() + "; check cluster.id and the members list";
-        }
-        if (hello.targetId() != self.nodeId()) {
-            return "another node: node " + from + " expects nodeId=" + hello.targetId() + ", this is nodeId="
-                    + self.nodeId() + "; check the members list";
+        final String misdirected = misdirected(hello.clusterId(), from, hello.targetId());
+        if (misdirected != null) {
+            return misdirected;
         }
         if (link == null) {
             return "not a member: nodeId=" + from + " is not among the members that nodeId=" + self.nodeId()

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An incoming connection whose handshake is not complete. There is a fixed number of these objects, each with space for a single Hello.
+ * An incoming connection whose handshake is not complete. There is a fixed number of these objects, each with space for a single Hello or Introduction.
  *
  * <p>Threading: the transport's thread.
  */
@@ -17,7 +17,7 @@ final class InboundHandshake implements Consumer<SelectionKey> {
     private final HelloJudge judge;
     private final long timeoutNs;
     private final NetworkCounters counters;
-    private final HandshakeReader hello = new HandshakeReader(Handshake.HELLO_LENGTH, Handshake.HELLO_LENGTH);
+    private final HandshakeReader hello = new HandshakeReader(Handshake.HELLO_LENGTH, Handshake.INTRODUCTION_LENGTH);
 
     private @Nullable SocketChannel channel;
     private boolean hasDeadline;

@@ -2,6 +2,8 @@ package io.balsa.network.tcp;
 
 import io.balsa.codec.sbe.peer.RefusedDecoder;
 import io.balsa.codec.sbe.peer.WelcomeDecoder;
+import io.balsa.link.MemberAddress;
+import io.balsa.link.MemberLookup;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.PeerAddress;
@@ -15,8 +17,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  *     ^            |             |             |              |
  *     +------------+-------------+-------------+--------------+   failed, refused, timed out, lost
  * </pre>
+ *
+ * <p>Only the node with the higher id sends a Hello. A node that announces its address also sends Introductions while it has no connection:
+ * instead of a Hello if it has the lower id, and otherwise before each Hello. The member can then connect, or accept the Hello.
  *
  * <p>Threading: the transport's thread.
  */
@@ -50,10 +53,9 @@ final class PeerDialer implements Consumer<SelectionKey> {
     }
 
     private final Selector selector;
-    private final PeerAddress peer;
     private final PeerLink link;
     private final Handshake handshake;
-    private final HostResolver resolver;
+    private final MemberLookup lookup = new MemberLookup(MemberAddress::resolve, () -> {});
     private final TcpSettings settings;
     private final NetworkCounters counters;
     private final ReconnectBackoff backoff;
@@ -61,15 +63,19 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private final WelcomeDecoder welcome = new WelcomeDecoder();
     private final RefusedDecoder refused = new RefusedDecoder();
 
+    private PeerAddress peer;
     private Phase phase = Phase.PAUSED;
-    private boolean isFirstAttempt = true;
+    /** Whether the next attempt starts without a pause. */
+    private boolean isDueNow = true;
+    /** Whether the current or last attempt is an Introduction. */
+    private boolean isIntroducing;
+
     private long attempt;
     private long resumeAtNs;
     private long startedAtNs;
     /** Time limit of the current attempt. */
     private long limitNs;
 
-    private @Nullable Future<InetSocketAddress> lookup;
     private @Nullable SocketChannel channel;
     /** The last failure that was logged. A repeated failure is not logged again. */
     private String reportedFailure = "";
@@ -79,7 +85,6 @@ final class PeerDialer implements Consumer<SelectionKey> {
             final PeerAddress peer,
             final PeerLink link,
             final Handshake handshake,
-            final HostResolver resolver,
             final long firstAttempt,
             final TcpSettings settings,
             final NetworkCounters counters) {
@@ -87,13 +92,24 @@ final class PeerDialer implements Consumer<SelectionKey> {
         this.peer = peer;
         this.link = link;
         this.handshake = handshake;
-        this.resolver = resolver;
         attempt = firstAttempt;
         this.settings = settings;
         this.counters = counters;
         final long seed =
                 handshake.identity().incarnation() * 31 + handshake.identity().nodeId() * 31L + peer.nodeId();
         backoff = new ReconnectBackoff(settings.reconnectMinNs(), settings.reconnectMaxNs(), seed);
+    }
+
+    /** Sets the address for later attempts. */
+    void moveTo(final PeerAddress address) {
+        if (!address.equals(peer)) {
+            peer = address;
+            if (phase != Phase.ESTABLISHED) {
+                shutDown();
+                phase = Phase.PAUSED;
+                isDueNow = true;
+            }
+        }
     }
 
     /** Does all work that depends on time. Returns the number of actions. */
@@ -110,17 +126,12 @@ final class PeerDialer implements Consumer<SelectionKey> {
                 }
                 return 0;
             case FAILED:
+                lookup.onFailed(address(), nowNs);
                 resumeAtNs = nowNs + backoff.nextPauseNs();
                 phase = Phase.PAUSED;
                 return 1;
             case PAUSED:
-                if (!isFirstAttempt && nowNs - resumeAtNs < 0) {
-                    return 0;
-                }
-                isFirstAttempt = false;
-                lookup = resolver.resolve(peer);
-                phase = Phase.RESOLVING;
-                return 1;
+                return isDueNow || nowNs - resumeAtNs >= 0 ? begin() : 0;
             case RESOLVING:
                 return resolve(nowNs);
             case CONNECTING, GREETING:
@@ -163,14 +174,31 @@ final class PeerDialer implements Consumer<SelectionKey> {
         }
     }
 
-    private int resolve(final long nowNs) {
-        final Future<InetSocketAddress> current = lookup;
-        if (current == null || !current.isDone()) {
+    private boolean sendsHello() {
+        return peer.nodeId() < handshake.identity().nodeId();
+    }
+
+    private int begin() {
+        final boolean needsIntroduction = handshake.isAnnouncing() && !link.isConnected();
+        if (!sendsHello() && !needsIntroduction) {
             return 0;
         }
-        lookup = null;
+        isDueNow = false;
+        isIntroducing = needsIntroduction && !(sendsHello() && isIntroducing);
+        phase = Phase.RESOLVING;
+        return 1;
+    }
+
+    private MemberAddress address() {
+        return new MemberAddress(peer.host(), peer.port());
+    }
+
+    private int resolve(final long nowNs) {
+        final InetSocketAddress address = lookup.find(address());
+        if (address == null) {
+            return 0;
+        }
         try {
-            final InetSocketAddress address = current.get();
             if (address.isUnresolved()) {
                 fail("unknown host");
             } else {
@@ -178,12 +206,6 @@ final class PeerDialer implements Consumer<SelectionKey> {
             }
         } catch (final IOException e) {
             fail(String.valueOf(e.getMessage()));
-        } catch (final ExecutionException e) {
-            fail(String.valueOf(e.getCause()));
-        } catch (final InterruptedException e) {
-            // This cannot happen, because the future is complete. If the thread was interrupted, its status is kept.
-            Thread.currentThread().interrupt();
-            fail("interrupted");
         }
         return 1;
     }
@@ -203,10 +225,11 @@ final class PeerDialer implements Consumer<SelectionKey> {
     }
 
     private void greet(final SocketChannel current, final SelectionKey key) throws IOException {
-        final ByteBuffer hello = handshake.hello(peer.nodeId(), attempt);
-        current.write(hello);
-        if (hello.hasRemaining()) {
-            throw new IOException("a new connection did not accept " + Handshake.HELLO_LENGTH + " bytes");
+        final ByteBuffer message =
+                isIntroducing ? handshake.introduction(peer.nodeId()) : handshake.hello(peer.nodeId(), attempt);
+        current.write(message);
+        if (message.hasRemaining()) {
+            throw new IOException("a new connection did not accept " + message.limit() + " bytes");
         }
         answer.clear();
         phase = Phase.GREETING;
@@ -216,9 +239,18 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private void readAnswer(final SocketChannel current, final SelectionKey key) throws IOException {
         switch (answer.readFrom(current)) {
             case INCOMPLETE -> {}
-            case ENDED -> fail("closed during the handshake; does the peer require TLS, see tls.mode?");
+            case ENDED -> onEnded();
             case MALFORMED -> failMalformed();
             case COMPLETE -> judgeAnswer(current, key);
+        }
+    }
+
+    private void onEnded() {
+        if (isIntroducing) {
+            shutDown();
+            phase = Phase.FAILED;
+        } else {
+            fail("closed during the handshake; does the peer require TLS, see tls.mode?");
         }
     }
 
@@ -226,7 +258,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
         if (answer.is(RefusedDecoder.TEMPLATE_ID, RefusedDecoder.BLOCK_LENGTH)) {
             counters.increment(NetworkCounter.REFUSED_BY_PEER);
             fail("refused: " + refusalText());
-        } else if (answer.is(WelcomeDecoder.TEMPLATE_ID, WelcomeDecoder.BLOCK_LENGTH)) {
+        } else if (!isIntroducing && answer.is(WelcomeDecoder.TEMPLATE_ID, WelcomeDecoder.BLOCK_LENGTH)) {
             judgeWelcome(current, key);
         } else {
             failMalformed();

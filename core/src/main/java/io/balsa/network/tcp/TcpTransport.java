@@ -1,16 +1,22 @@
 package io.balsa.network.tcp;
 
+import io.balsa.network.Announcement;
 import io.balsa.network.FrameHandler;
 import io.balsa.network.NetworkCounters;
 import io.balsa.network.NodeIdentity;
 import io.balsa.network.PeerAddress;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -25,19 +31,34 @@ import org.agrona.collections.Int2ObjectHashMap;
  * attachment. The owner of the selector must pass each ready key to its consumer. It must also call {@link #doWork} once per selection, and
  * at least every few milliseconds. No method blocks.
  *
- * <p>Threading: the thread that selects makes all calls. Ownership: see {@link Transport}. The constructor allocates all buffers: a send
- * queue and a receive buffer for each member, and a few bytes for each pending handshake. A member's buffers grow with the first longer
- * message. Nothing else is allocated while connections are open.
+ * <p>Threading: the thread that selects makes all calls. Ownership: see {@link Transport}. Each peer has a send queue and a receive
+ * buffer, and each pending handshake a few bytes. A peer's buffers grow with the first longer message. Nothing else is allocated while connections are open.
  */
 public final class TcpTransport implements Transport {
     /** An attempt's number consists of the node's start time and a counter. This is the number of bits of the counter. */
     private static final int ATTEMPT_BITS = 20;
 
+    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    /** Pause after a lack of memory for a new peer. The JVM blocks for half a second before it reports this. */
+    private static final long MEMORY_RETRY_NS = TimeUnit.SECONDS.toNanos(30);
+
+    private record Peer(PeerLink link, PeerDialer dialer) {
+        void shutDown() {
+            dialer.shutDown();
+            link.shutDown();
+        }
+    }
+
     private final Int2ObjectHashMap<PeerLink> linkById = new Int2ObjectHashMap<>();
-    private final PeerLink[] links;
-    private final PeerDialer[] dialers;
+    private final List<Peer> peers = new ArrayList<>();
+    /** New peers that have no buffers yet. */
+    private final List<PeerAddress> waiting = new ArrayList<>();
+
+    private final Handshake handshake;
+    private final Function<PeerAddress, Peer> newPeer;
     private final PeerAcceptor acceptor;
-    private final HostResolver resolver = new HostResolver();
+    private boolean isShortOfMemory;
+    private long retryAtNs;
 
     /**
      * Opens the port. The first {@link #doWork} starts to connect.
@@ -60,32 +81,18 @@ public final class TcpTransport implements Transport {
             final FrameHandler handler,
             final TcpSettings settings,
             final NetworkCounters counters) {
-        final Handshake handshake = new Handshake(identity, versions);
-        final HelloJudge judge = new HelloJudge(handshake, linkById, counters);
-        acceptor = new PeerAcceptor(selector, bindAddress, judge, settings, counters);
-        final PeerAddress[] others = members.stream()
-                .filter(member -> member.nodeId() != identity.nodeId())
-                .toArray(PeerAddress[]::new);
-        links = new PeerLink[others.length];
-        for (int i = 0; i < others.length; i++) {
-            links[i] = new PeerLink(others[i].nodeId(), handshake, handler, settings, counters);
-            linkById.put(others[i].nodeId(), links[i]);
-        }
+        handshake = new Handshake(identity, versions);
         // A later start has higher numbers. If the clock was set back, an old connection that still exists on the other
         // side blocks new ones, until the other side detects its silence.
         final long firstAttempt = startMs << ATTEMPT_BITS;
-        dialers = Arrays.stream(others)
-                .filter(member -> member.nodeId() < identity.nodeId())
-                .map(member -> new PeerDialer(
-                        selector,
-                        member,
-                        linkById.get(member.nodeId()),
-                        handshake,
-                        resolver,
-                        firstAttempt,
-                        settings,
-                        counters))
-                .toArray(PeerDialer[]::new);
+        newPeer = address -> {
+            final PeerLink link = new PeerLink(address.nodeId(), handshake, handler, settings, counters);
+            return new Peer(link, new PeerDialer(selector, address, link, handshake, firstAttempt, settings, counters));
+        };
+        setPeers(members);
+        addWaiting();
+        final HelloJudge judge = new HelloJudge(handshake, linkById, handler, counters);
+        acceptor = new PeerAcceptor(selector, bindAddress, judge, settings, counters);
     }
 
     /** Returns the address on which the transport listens. */
@@ -107,13 +114,68 @@ public final class TcpTransport implements Transport {
     }
 
     @Override
-    public int doWork(final long nowNs) {
-        int workCount = acceptor.doWork(nowNs);
-        for (int i = 0; i < links.length; i++) {
-            workCount += links[i].doWork(nowNs);
+    public void setPeers(final Collection<PeerAddress> addresses) {
+        waiting.clear();
+        addresses.stream()
+                .filter(address -> address.nodeId() != handshake.identity().nodeId())
+                .forEach(waiting::add);
+        for (final Peer peer : List.copyOf(peers)) {
+            final int peerId = peer.link().peerId();
+            waiting.stream()
+                    .filter(address -> address.nodeId() == peerId)
+                    .findFirst()
+                    .ifPresentOrElse(peer.dialer()::moveTo, () -> remove(peer));
+            waiting.removeIf(address -> address.nodeId() == peerId);
         }
-        for (int i = 0; i < dialers.length; i++) {
-            workCount += dialers[i].doWork(nowNs);
+    }
+
+    private void remove(final Peer peer) {
+        peer.shutDown();
+        peers.remove(peer);
+        linkById.remove(peer.link().peerId());
+    }
+
+    private void addWaiting() {
+        while (!waiting.isEmpty()) {
+            final Peer peer = newPeer.apply(waiting.get(0));
+            peers.add(peer);
+            linkById.put(waiting.remove(0).nodeId(), peer.link());
+        }
+    }
+
+    /** A running node continues without a new peer. All members learn of it at the same time, and must not all stop. */
+    private void tryAddWaiting(final long nowNs) {
+        try {
+            addWaiting();
+            isShortOfMemory = false;
+        } catch (final OutOfMemoryError e) {
+            isShortOfMemory = true;
+            retryAtNs = nowNs + MEMORY_RETRY_NS;
+            LOGGER.log(
+                    Level.WARNING,
+                    "not enough direct memory for a new member, will keep trying: peer="
+                            + waiting.get(0).nodeId() + "; raise -XX:MaxDirectMemorySize");
+        }
+    }
+
+    @Override
+    public void introduce(final Announcement own) {
+        if (handshake.versions().contain(ProtocolVersions.ANNOUNCEMENTS)) {
+            handshake.announce(own);
+        }
+    }
+
+    @Override
+    public int doWork(final long nowNs) {
+        if (!waiting.isEmpty() && (!isShortOfMemory || nowNs - retryAtNs >= 0)) {
+            tryAddWaiting(nowNs);
+        }
+        int workCount = acceptor.doWork(nowNs);
+        for (int i = 0; i < peers.size(); i++) {
+            workCount += peers.get(i).link().doWork(nowNs);
+        }
+        for (int i = 0; i < peers.size(); i++) {
+            workCount += peers.get(i).dialer().doWork(nowNs);
         }
         return workCount;
     }
@@ -126,12 +188,6 @@ public final class TcpTransport implements Transport {
     @Override
     public void close() {
         acceptor.shutDown();
-        for (final PeerDialer dialer : dialers) {
-            dialer.shutDown();
-        }
-        for (final PeerLink link : links) {
-            link.shutDown();
-        }
-        resolver.close();
+        peers.forEach(Peer::shutDown);
     }
 }

@@ -1,6 +1,5 @@
-package io.balsa.client;
+package io.balsa.link;
 
-import io.balsa.link.MemberAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,8 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the host names of members on separate threads. A name server that does not answer blocks its caller for seconds. On the client's
- * thread, that would delay requests that another member could serve.
+ * Resolves the host names of members on separate threads. A name server that does not answer blocks its caller for seconds. A client would
+ * then delay requests that another member could serve, and a leader would lose its leadership.
  *
  * <p>Java remembers the address of a name for 30 seconds, and only the application may change that. But a member may come back with a new
  * address. So after a failed connection, this class asks for the name in another spelling, which Java does not know yet. The spelling changes
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one owner; the other threads notify it of results.
  */
-final class MemberLookup {
+public final class MemberLookup {
     /** Number of spellings per name, a power of two. An application may tell Java to remember names forever, so there must be a limit. */
     static final int MAX_SPELLINGS = 1024;
 
@@ -37,7 +36,7 @@ final class MemberLookup {
      * @param resolver may block
      * @param onDone called by another thread when a result may be available
      */
-    MemberLookup(final Function<MemberAddress, InetSocketAddress> resolver, final Runnable onDone) {
+    public MemberLookup(final Function<MemberAddress, InetSocketAddress> resolver, final Runnable onDone) {
         this(resolver, onDone, MemberLookup::startThread);
     }
 
@@ -50,8 +49,7 @@ final class MemberLookup {
     }
 
     /** Returns the address of a member, or null while the lookup runs. A result is returned only once, because the address may change. */
-    @Nullable
-    InetSocketAddress find(final MemberAddress member) {
+    public @Nullable InetSocketAddress find(final MemberAddress member) {
         if (member.isNumeric()) {
             return resolver.apply(member);
         }
@@ -64,7 +62,7 @@ final class MemberLookup {
     }
 
     /** A connection to a member has failed. Its next address must be a new one if there is one. */
-    void onFailed(final MemberAddress member, final long nowNs) {
+    public void onFailed(final MemberAddress member, final long nowNs) {
         if (!member.isNumeric()) {
             final long second = TimeUnit.NANOSECONDS.toSeconds(nowNs);
             spellings.put(member, member.spelled(second & (MAX_SPELLINGS - 1)));
@@ -80,7 +78,7 @@ final class MemberLookup {
                 try {
                     lookup.complete(resolve(member, spelled == null ? member : spelled));
                 } finally {
-                    // After an exception, the client tries the next member and resolves this name again later.
+                    // After an exception, the caller resolves this name again later.
                     lookup.complete(unknown);
                     onDone.run();
                 }

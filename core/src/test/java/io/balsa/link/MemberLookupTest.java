@@ -1,9 +1,8 @@
-package io.balsa.client;
+package io.balsa.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.link.MemberAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -118,7 +117,16 @@ class MemberLookupTest {
         "10.0.0.255:1, true",
         "[::1]:1, true",
         "[fe80::1]:1, true",
+        "0.0.0.0:1, true",
+        "::1:1, true",
+        "fe80::1%lo:1, true",
+        "2001:db8::7:1, true",
+        "10.0.0.256:1, false",
         "10.0.0.300:1, false",
+        "1.2.3.4.5:1, false",
+        "1.2.3.4.:1, false",
+        "10.0.0.x:1, false",
+        "host:7001:1, false",
         "10.0.1:1, false",
         "alpha:1, false",
         "1.example:1, false"

@@ -1,0 +1,39 @@
+package io.balsa.client;
+
+import io.balsa.codec.sbe.client.ClientWelcomeDecoder;
+import io.balsa.link.MemberAddress;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Reads the addresses of the other members, which a node sends with its welcome. */
+final class MemberList {
+    private MemberList() {}
+
+    /**
+     * Returns the client addresses by node id. Returns none for a node of an older release, and skips invalid ones.
+     *
+     * @param welcome its address of the leader was read already
+     * @param end offset of the end of the message
+     */
+    static SortedMap<Integer, MemberAddress> of(final ClientWelcomeDecoder welcome, final int end) {
+        final SortedMap<Integer, MemberAddress> members = new TreeMap<>();
+        final int textOffset = welcome.limit() + ClientWelcomeDecoder.memberAddressesHeaderLength();
+        if (textOffset < end && textOffset + welcome.memberAddressesLength() <= end) {
+            for (final String member : welcome.memberAddresses().split(",", -1)) {
+                add(member, members);
+            }
+        }
+        return members;
+    }
+
+    private static void add(final String member, final SortedMap<Integer, MemberAddress> members) {
+        final int idLength = Math.max(0, member.indexOf('='));
+        try {
+            members.put(
+                    Integer.valueOf(member.substring(0, idLength)),
+                    MemberAddress.parse(member.substring(idLength + 1)));
+        } catch (final IllegalArgumentException e) {
+            // The client has other addresses: its own, and that of the leader.
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.balsa.gateway;
+
+import io.balsa.codec.ClientFrame;
+import io.balsa.link.MemberAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+
+/**
+ * The addresses at which clients reach the nodes of the cluster.
+ *
+ * <p>Threading: the gateway's thread changes them, and any thread reads them.
+ */
+final class ClientAddresses {
+    /** The list of the members and the address of the leader share the space for one text. */
+    private static final int MAX_LIST_BYTES = ClientFrame.MAX_TEXT_LENGTH * 3 / 4;
+
+    private final int nodeId;
+    private volatile Map<Integer, String> byNode;
+    private volatile String otherMembers = "";
+
+    /** Starts with the addresses in the settings. Clients get a list of the members only after {@link #replace}. */
+    ClientAddresses(final GatewayConfig config) {
+        nodeId = config.nodeId();
+        byNode = config.clientAddresses();
+    }
+
+    void replace(final Map<Integer, String> addresses, final IntPredicate isMember) {
+        byNode = Map.copyOf(addresses);
+        String list = "";
+        for (final Map.Entry<Integer, String> node : new TreeMap<>(addresses).entrySet()) {
+            final String longer = (list.isEmpty() ? "" : list + ",") + node.getKey() + "=" + node.getValue();
+            final boolean fits = longer.getBytes(StandardCharsets.UTF_8).length <= MAX_LIST_BYTES;
+            if (fits && node.getKey() != nodeId && isMember.test(node.getKey())) {
+                list = longer;
+            }
+        }
+        otherMembers = list;
+    }
+
+    /** Returns the address of a node as {@code host:port}, or an empty text if it is not known. */
+    String of(final int memberId) {
+        return byNode.getOrDefault(memberId, "");
+    }
+
+    /** Returns the addresses of all nodes. */
+    List<MemberAddress> all() {
+        return byNode.values().stream().map(MemberAddress::parse).toList();
+    }
+
+    /** Returns the members except this node, as {@code id=host:port,id=host:port}. A very long list is incomplete. */
+    String otherMembers() {
+        return otherMembers;
+    }
+}

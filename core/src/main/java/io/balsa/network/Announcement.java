@@ -1,0 +1,29 @@
+package io.balsa.network;
+
+import io.balsa.codec.sbe.peer.AnnouncementEncoder;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * The address that a node has announced to the members of its cluster.
+ *
+ * @param nodeId id of the node with this address, from 1
+ * @param generation increases with each new address of the node, from 1
+ * @param address {@code host:peerPort:clientPort}, at most {@link #MAX_ADDRESS_BYTES}
+ */
+public record Announcement(int nodeId, long generation, String address) {
+    /** Length of the longest address in UTF-8. It is enough for every host name that a name server accepts. */
+    public static final int MAX_ADDRESS_BYTES = AnnouncementEncoder.addressLength();
+
+    /** Returns whether the numbers are in their ranges and the address is not too long. The receiver checks its form. */
+    public boolean isInRange() {
+        return nodeId > 0
+                && generation > 0
+                && !PeerMessage.isOutOfRange(generation, 0, 0)
+                && address.getBytes(StandardCharsets.UTF_8).length <= MAX_ADDRESS_BYTES;
+    }
+
+    /** Returns whether this replaces another announcement of the node. All members choose the same one, also among equal generations. */
+    public boolean replaces(final Announcement other) {
+        return generation == other.generation ? address.compareTo(other.address) > 0 : generation > other.generation;
+    }
+}

@@ -1,0 +1,29 @@
+package io.balsa.network;
+
+import io.balsa.codec.sbe.peer.AnnouncementEncoder;
+
+/**
+ * Sends announced addresses to peers.
+ *
+ * <p>Threading: the thread that calls the transport.
+ */
+public final class AnnouncementPublisher {
+    private final MessageSender sender;
+    private final AnnouncementEncoder message = new AnnouncementEncoder();
+
+    /** Creates the publisher of a group. */
+    public AnnouncementPublisher(final Transport transport, final int groupId) {
+        sender = new MessageSender(transport, groupId, PeerMessage.BLOCK_OFFSET + AnnouncementEncoder.BLOCK_LENGTH);
+    }
+
+    /** Returns false if the peer is not connected, its queue is full, or its protocol version has no announcements. */
+    public boolean send(final int peerId, final Announcement announcement) {
+        message.wrap(
+                        sender.begin(AnnouncementEncoder.TEMPLATE_ID, AnnouncementEncoder.BLOCK_LENGTH),
+                        PeerMessage.BLOCK_OFFSET)
+                .nodeId(announcement.nodeId())
+                .generation(announcement.generation())
+                .address(announcement.address());
+        return sender.send(peerId);
+    }
+}

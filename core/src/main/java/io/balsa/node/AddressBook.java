@@ -1,0 +1,157 @@
+package io.balsa.node;
+
+import io.balsa.network.Announcement;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The addresses of the nodes of a cluster: those in the settings, and those that nodes have announced. An announcement replaces the settings.
+ *
+ * <p>Each node decides its own address. It announces the address with a generation, and the highest generation is valid. So all members
+ * that have exchanged their announcements know the same addresses, whatever the order of the messages was.
+ *
+ * <p>Announcements are not in the log. The log needs a majority, and a majority that has moved can only meet after it knows the new
+ * addresses. A wrong address is no danger for the data, because both sides of a connection check each other's ids.
+ *
+ * <p>Threading: one thread.
+ */
+final class AddressBook {
+    /** Most announcements. Those of former members are kept while there is space, so that their ids are not used again. */
+    static final int CAPACITY = 128;
+
+    private final NodeConfig config;
+    private final IntPredicate isNeeded;
+    private final NavigableMap<Integer, Announcement> announced = new TreeMap<>();
+    /** The newest announcement of another address for this node, null for none. */
+    private @Nullable Announcement rival;
+
+    private int changeCount;
+
+    /**
+     * Opens the book of a node.
+     *
+     * @param stored announcements from before the start of the node
+     * @param isNeeded returns whether the announcement of a node must not be discarded
+     */
+    AddressBook(final NodeConfig config, final List<Announcement> stored, final IntPredicate isNeeded) {
+        this.config = config;
+        this.isNeeded = isNeeded;
+        stored.forEach(announcement -> announced.put(announcement.nodeId(), announcement));
+        // Without the setting advertise, a node must still withdraw the address that it has announced before.
+        final Announcement own = own();
+        if (own == null ? config.isAdvertised() : !config.self().isWildcard()) {
+            mergeFirstHand(new Announcement(config.nodeId(), 1, config.self().address()));
+        }
+    }
+
+    /** Returns the address in an announcement, or null if its text is not an address. */
+    static @Nullable Member memberOf(final Announcement announcement) {
+        try {
+            return Member.parse(announcement.nodeId() + "=" + announcement.address());
+        } catch (final IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    /** Returns how often the announcements have changed since the start. */
+    int changeCount() {
+        return changeCount;
+    }
+
+    /** Returns all announcements, sorted by node id. */
+    List<Announcement> announcements() {
+        return List.copyOf(announced.values());
+    }
+
+    /** Returns the announcement of this node, null if it has none. */
+    @Nullable
+    Announcement own() {
+        return announced.get(config.nodeId());
+    }
+
+    /** Returns the ids of all nodes with an address, sorted. */
+    IntStream nodeIds() {
+        return IntStream.concat(
+                        config.members().stream().mapToInt(Member::nodeId),
+                        announced.keySet().stream().mapToInt(Integer::intValue))
+                .distinct()
+                .sorted();
+    }
+
+    /** Returns the address of a node, null if it is not known. */
+    @Nullable
+    Member find(final int nodeId) {
+        final Announcement announcement = announced.get(nodeId);
+        return announcement == null || nodeId == config.nodeId() ? config.member(nodeId) : memberOf(announcement);
+    }
+
+    /** Adds an announcement that a member has passed on, unless a newer one is known. */
+    void merge(final Announcement announcement) {
+        final Announcement known = announced.get(announcement.nodeId());
+        if (known != null && !announcement.replaces(known)) {
+            return;
+        }
+        if (announcement.nodeId() != config.nodeId()
+                || announcement.address().equals(config.self().address())) {
+            put(announcement);
+        } else if (rival == null || announcement.replaces(rival)) {
+            rival = announcement;
+        }
+    }
+
+    /** Adds the announcement of a running node about itself. It is valid even with a low generation, because the node may have lost its disk. */
+    void mergeFirstHand(final Announcement announcement) {
+        final Announcement known = announced.get(announcement.nodeId());
+        if (known == null || known.address().equals(announcement.address())) {
+            merge(announcement);
+        } else {
+            final long generation = Math.max(announcement.generation(), known.generation() + 1);
+            merge(new Announcement(announcement.nodeId(), generation, announcement.address()));
+        }
+    }
+
+    /**
+     * Handles another address that the members have for this node. If this node announces an address, it does so again with a higher
+     * generation. Otherwise it may be a node that was replaced, so it leaves the address to its successor.
+     *
+     * @return the other address, null if none has arrived since the last call
+     */
+    @Nullable
+    Announcement answerRival() {
+        final Announcement other = rival;
+        if (other == null) {
+            return null;
+        }
+        rival = null;
+        final Announcement own = own();
+        if (own != null && own.replaces(other)) {
+            return null;
+        }
+        if (own != null && !config.self().isWildcard()) {
+            put(new Announcement(
+                    config.nodeId(), other.generation() + 1, config.self().address()));
+        }
+        return other;
+    }
+
+    private void put(final Announcement announcement) {
+        if (!announcement.isInRange()) {
+            return;
+        }
+        announced.put(announcement.nodeId(), announcement);
+        final int discardedId = announced.size() <= CAPACITY
+                ? 0
+                : announced.keySet().stream()
+                        .filter(nodeId -> nodeId != config.nodeId() && !isNeeded.test(nodeId))
+                        .findFirst()
+                        .orElse(announcement.nodeId());
+        announced.remove(discardedId);
+        if (discardedId != announcement.nodeId()) {
+            changeCount++;
+        }
+    }
+}

@@ -1,0 +1,246 @@
+package io.balsa.node;
+
+import io.balsa.client.ClientPort;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.network.Announcement;
+import io.balsa.network.AnnouncementHandler;
+import io.balsa.network.AnnouncementPublisher;
+import io.balsa.network.ProtocolVersions;
+import io.balsa.network.Transport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicates the {@link AddressBook} among the members, and decides with which nodes this node keeps connections: its peers.
+ *
+ * <p>Peers are the nodes in the current membership, those in the settings, and guests. A guest has introduced itself or was removed from the
+ * membership. It may be a node that waits to be added, or a leader that joined while this node was down. A guest stays a peer until it has
+ * been disconnected for {@value #GUEST_MS} ms.
+ *
+ * <p>Each peer gets all announcements after it has connected, and again after each change.
+ *
+ * <p>Threading: the consensus duty cycle, except for {@link #members} and {@link #nodeIds}. Allocates memory only for changes.
+ */
+final class AddressExchange implements AnnouncementHandler {
+    static final int GUEST_MS = 10_000;
+
+    /** Shortest time between two answers to a rival. Two processes with the same node id would otherwise answer each other without a pause. */
+    private static final int RIVAL_MS = 1_000;
+
+    private static final int UNTOLD = -1;
+
+    private static final class Peer {
+        private final int nodeId;
+        /** The {@link AddressBook#changeCount} whose announcements were sent on the current connection. */
+        private int toldChange = UNTOLD;
+
+        private boolean isGuest;
+        private int disconnectedTicks;
+
+        Peer(final int nodeId) {
+            this.nodeId = nodeId;
+        }
+    }
+
+    private record Ports(Transport transport, AnnouncementPublisher publisher, ClientPort clients) {}
+
+    private final NodeConfig config;
+    private final RaftStatus raft;
+    private final AddressFile file;
+    private final Consumer<List<Member>> onMembers;
+    private final AddressBook book;
+    private final int guestTicks;
+    private final int rivalTicks;
+    private final List<Peer> peers = new ArrayList<>();
+
+    private @Nullable Ports ports;
+    private Membership membership;
+    private int storedChange;
+    private int ticksSinceRival;
+    private @Nullable Announcement reportedRival;
+    private volatile List<Member> known;
+    private volatile int[] nodeIds = {};
+
+    /** @param onMembers receives the addresses of the current members after each change */
+    AddressExchange(
+            final NodeConfig config,
+            final RaftStatus raft,
+            final AddressFile file,
+            final Consumer<List<Member>> onMembers) {
+        this.config = config;
+        this.raft = raft;
+        this.file = file;
+        this.onMembers = onMembers;
+        guestTicks = GUEST_MS / config.getInt(NodeSetting.TICK_MS);
+        rivalTicks = RIVAL_MS / config.getInt(NodeSetting.TICK_MS);
+        ticksSinceRival = rivalTicks;
+        membership = raft.membership();
+        book = new AddressBook(config, file.read(), nodeId -> peer(nodeId) != null || isRegular(nodeId));
+        known = config.members();
+    }
+
+    /** Sets the ports that need the addresses. Called before the first duty cycle. */
+    void connect(final Transport transport, final ClientPort clients) {
+        ports = new Ports(transport, new AnnouncementPublisher(transport, NodeParts.GROUP_ID), clients);
+        update();
+    }
+
+    /** Returns the addresses of this node and its peers, sorted by id. */
+    List<Member> members() {
+        return known;
+    }
+
+    /** Returns the ids of this node and its peers, sorted. The caller must not change them. A change creates another array. */
+    int[] nodeIds() {
+        return nodeIds;
+    }
+
+    /** Returns the highest id of any node that this node has heard of. */
+    int highestId() {
+        return book.nodeIds().max().orElse(0);
+    }
+
+    /** Returns whether a node is known to accept no announcements: this one because of its settings, or a connected one. */
+    boolean isTooOld(final int nodeId) {
+        final int version = nodeId == config.nodeId()
+                ? PartSettings.versions(config).newest()
+                : Objects.requireNonNull(ports).transport().version(nodeId);
+        return version != ProtocolVersions.NONE && version < ProtocolVersions.ANNOUNCEMENTS;
+    }
+
+    void tick() {
+        final Ports open = Objects.requireNonNull(ports);
+        answerRival();
+        boolean isChanged = raft.membership() != membership || book.changeCount() != storedChange;
+        for (int i = peers.size() - 1; i >= 0; i--) {
+            final Peer peer = peers.get(i);
+            final int version = open.transport().version(peer.nodeId);
+            if (version >= ProtocolVersions.ANNOUNCEMENTS && peer.toldChange != book.changeCount()) {
+                tell(open.publisher(), peer);
+            }
+            peer.disconnectedTicks = peer.isGuest && version == ProtocolVersions.NONE ? peer.disconnectedTicks + 1 : 0;
+            if (peer.disconnectedTicks > guestTicks) {
+                peers.remove(i);
+                isChanged = true;
+            }
+        }
+        if (isChanged) {
+            update();
+        }
+    }
+
+    private void tell(final AnnouncementPublisher publisher, final Peer peer) {
+        if (book.announcements().stream().allMatch(announcement -> publisher.send(peer.nodeId, announcement))) {
+            peer.toldChange = book.changeCount();
+        }
+    }
+
+    private void answerRival() {
+        if (ticksSinceRival < rivalTicks) {
+            ticksSinceRival++;
+            return;
+        }
+        final Announcement rival = book.answerRival();
+        if (rival != null) {
+            ticksSinceRival = 0;
+            if (reportedRival == null || !reportedRival.address().equals(rival.address())) {
+                NodeEvents.otherAddressAnnounced(config.self(), rival.address(), book.own() != null);
+            }
+            reportedRival = rival;
+        }
+    }
+
+    /** Passes the current peers and addresses to all parts that need them. */
+    private void update() {
+        final Ports open = Objects.requireNonNull(ports);
+        membership = raft.membership();
+        book.nodeIds().filter(this::isRegular).forEach(this::admit);
+        peers.forEach(peer -> peer.isGuest = !isRegular(peer.nodeId));
+        final List<Member> before = known;
+        final List<Member> now = book.nodeIds()
+                .filter(nodeId -> nodeId == config.nodeId() || peer(nodeId) != null)
+                .mapToObj(book::find)
+                .filter(Objects::nonNull)
+                .toList();
+        now.stream()
+                .filter(member -> !before.contains(member))
+                .forEach(member -> NodeEvents.addressLearned(config.nodeId(), member));
+        known = now;
+        nodeIds = now.stream().mapToInt(Member::nodeId).toArray();
+        open.transport().setPeers(now.stream().map(Member::peerAddress).toList());
+        final Announcement own = book.own();
+        if (own != null && own.address().equals(config.self().address())) {
+            open.transport().introduce(own);
+        }
+        open.clients()
+                .setMembers(
+                        now.stream().collect(Collectors.toMap(Member::nodeId, Member::clientAddress)),
+                        membership::contains);
+        onMembers.accept(now.stream()
+                .filter(member -> membership.contains(member.nodeId()))
+                .toList());
+        if (storedChange != book.changeCount()) {
+            storedChange = book.changeCount();
+            file.write(book.announcements());
+        }
+    }
+
+    private boolean isRegular(final int nodeId) {
+        return membership.contains(nodeId) || config.member(nodeId) != null;
+    }
+
+    private void admit(final int nodeId) {
+        final Peer peer = peer(nodeId);
+        if (peer != null) {
+            peer.disconnectedTicks = 0;
+        } else if (nodeId != config.nodeId()) {
+            peers.add(new Peer(nodeId));
+        }
+    }
+
+    private @Nullable Peer peer(final int nodeId) {
+        for (int i = 0; i < peers.size(); i++) {
+            if (peers.get(i).nodeId == nodeId) {
+                return peers.get(i);
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void onPeerConnected(final int peerId) {
+        final Peer peer = peer(peerId);
+        if (peer != null) {
+            peer.toldChange = UNTOLD;
+        }
+    }
+
+    @Override
+    public boolean onAnnouncement(final Announcement announcement) {
+        if (AddressBook.memberOf(announcement) == null) {
+            return false;
+        }
+        book.merge(announcement);
+        return true;
+    }
+
+    /** The node becomes a peer at once, because its Hello may follow immediately. */
+    @Override
+    public boolean onIntroduction(final Announcement announcement) {
+        final int nodeId = announcement.nodeId();
+        if (nodeId == config.nodeId() || AddressBook.memberOf(announcement) == null) {
+            return false;
+        }
+        book.mergeFirstHand(announcement);
+        if (book.find(nodeId) != null) {
+            admit(nodeId);
+            update();
+        }
+        return true;
+    }
+}

@@ -1,0 +1,182 @@
+package io.balsa.node;
+
+import io.balsa.codec.StoredRecord;
+import io.balsa.codec.sbe.storage.AnnouncedAddressDecoder;
+import io.balsa.codec.sbe.storage.AnnouncedAddressEncoder;
+import io.balsa.codec.sbe.storage.MessageHeaderDecoder;
+import io.balsa.codec.sbe.storage.MessageHeaderEncoder;
+import io.balsa.disk.Disk;
+import io.balsa.disk.DiskFile;
+import io.balsa.disk.StorageFormat;
+import io.balsa.disk.StorageIdentity;
+import io.balsa.network.Announcement;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.zip.CRC32C;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The file {@code addresses} in the data directory. It has one {@link StoredRecord} for each announcement that the node knows, and is
+ * replaced as a whole. A cluster without announcements has no such file.
+ *
+ * <p>The node also works without the file, because nodes repeat their announcements. So a damaged record is skipped, and a failed write is
+ * repeated later.
+ *
+ * <p>A record is not used if the operator has changed the entry of its node in the setting {@code members} since. So the operator can move
+ * all nodes at once, and a copy of a cluster with other addresses does not connect to the original.
+ *
+ * <p>Threading: {@link #doWork} runs on the thread for disk work. The consensus duty cycle calls the other methods.
+ */
+final class AddressFile implements Agent {
+    static final String NAME = "addresses";
+
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final NodeConfig config;
+    private final Disk disk;
+    private final NanoClock clock;
+    private final StorageIdentity identity;
+    private final Path path;
+    private final StoredRecord record = new StoredRecord();
+    private final AtomicReference<@Nullable List<Announcement>> unwritten = new AtomicReference<>();
+    private boolean hasFailed;
+    private long retryAtNs;
+
+    AddressFile(final NodeConfig config, final Disk disk, final NanoClock clock, final StorageIdentity identity) {
+        this.config = config;
+        this.disk = disk;
+        this.clock = clock;
+        this.identity = identity;
+        path = config.dataDirectory().resolve(NAME);
+    }
+
+    /** Returns the stored announcements that are still valid. Called once, before the agent runs. */
+    List<Announcement> read() {
+        final List<Announcement> valid = new ArrayList<>();
+        if (!disk.exists(path)) {
+            return valid;
+        }
+        try (DiskFile file = disk.openToRead(path)) {
+            final long count = Math.min(file.size() / StoredRecord.LENGTH, AddressBook.CAPACITY);
+            for (int slot = 0; slot < count; slot++) {
+                file.read((long) slot * StoredRecord.LENGTH, record.bytes());
+                final Announcement announcement = decode();
+                if (announcement != null) {
+                    valid.add(announcement);
+                }
+            }
+            // Otherwise, a discarded record would be valid again if the setting returned to its former value.
+            if (valid.size() < count) {
+                write(List.copyOf(valid));
+            }
+        } catch (final IOException e) {
+            NodeEvents.addressesNotRead(config.nodeId(), path, e);
+        }
+        return valid;
+    }
+
+    private @Nullable Announcement decode() {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        if (!record.holds(AnnouncedAddressDecoder.TEMPLATE_ID, header)) {
+            return null;
+        }
+        final AnnouncedAddressDecoder stored =
+                new AnnouncedAddressDecoder().wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header);
+        StorageFormat.check(path, stored.formatVersion());
+        final boolean isOwn =
+                identity.equals(new StorageIdentity(stored.clusterId(), stored.nodeId(), stored.incarnation()));
+        // The node's own record provides the generation for its next address.
+        final boolean isCurrent =
+                stored.memberId() == config.nodeId() || stored.settingChecksum() == settingChecksum(stored.memberId());
+        return isOwn && isCurrent ? new Announcement(stored.memberId(), stored.generation(), stored.address()) : null;
+    }
+
+    private int settingChecksum(final int memberId) {
+        final Member entry = config.member(memberId);
+        final CRC32C checksum = new CRC32C();
+        if (entry != null) {
+            checksum.update(entry.address().getBytes(StandardCharsets.UTF_8));
+        }
+        return (int) checksum.getValue();
+    }
+
+    /** Requests a new content. Does not wait for the disk. */
+    void write(final List<Announcement> announcements) {
+        unwritten.set(announcements);
+    }
+
+    @Override
+    public String roleName() {
+        return "address-file";
+    }
+
+    /** Writes the requested content. Always returns 0, because no thread waits for more work. */
+    @Override
+    public int doWork() {
+        if (!hasFailed || clock.nanoTime() - retryAtNs >= 0) {
+            flush();
+        }
+        return 0;
+    }
+
+    @Override
+    public void onClose() {
+        flush();
+    }
+
+    private void flush() {
+        final List<Announcement> announcements = unwritten.get();
+        if (announcements == null) {
+            return;
+        }
+        try {
+            replace(announcements);
+            unwritten.compareAndSet(announcements, null);
+            hasFailed = false;
+        } catch (final IOException e) {
+            if (!hasFailed) {
+                NodeEvents.addressesNotWritten(config.nodeId(), path, e);
+            }
+            hasFailed = true;
+            retryAtNs = clock.nanoTime() + RETRY_NS;
+        }
+    }
+
+    private void replace(final List<Announcement> announcements) throws IOException {
+        final Path unfinished = path.resolveSibling(NAME + ".tmp");
+        if (disk.exists(unfinished)) {
+            disk.delete(unfinished);
+        }
+        try (DiskFile file = disk.create(unfinished)) {
+            for (int slot = 0; slot < announcements.size(); slot++) {
+                encode(announcements.get(slot));
+                file.write((long) slot * StoredRecord.LENGTH, record.bytes());
+            }
+            file.force();
+        }
+        disk.rename(unfinished, path);
+        disk.syncDirectory(config.dataDirectory());
+    }
+
+    private void encode(final Announcement announcement) {
+        record.clear();
+        new AnnouncedAddressEncoder()
+                .wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, new MessageHeaderEncoder())
+                .formatVersion(StorageFormat.VERSION)
+                .nodeId(identity.nodeId())
+                .clusterId(identity.clusterId())
+                .incarnation(identity.incarnation())
+                .memberId(announcement.nodeId())
+                .settingChecksum(settingChecksum(announcement.nodeId()))
+                .generation(announcement.generation())
+                .address(announcement.address());
+        record.seal(AnnouncedAddressEncoder.BLOCK_LENGTH);
+    }
+}

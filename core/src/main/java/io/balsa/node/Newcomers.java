@@ -1,0 +1,89 @@
+package io.balsa.node;
+
+import io.balsa.codec.ClientFrame;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.consensus.membership.Membership;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Decides the id and the settings of a node that joins. The node does not run yet; it announces its address after its start.
+ *
+ * <p>Two processes with the same id could vote twice in a term. So the leader must propose the new learner directly after {@link #chooseId},
+ * and return the id only after that is committed. The core accepts the proposal only if no other membership change can still take effect.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class Newcomers {
+    private final NodeConfig config;
+    private final RaftStatus raft;
+    private final AddressExchange addresses;
+
+    Newcomers(final NodeConfig config, final RaftStatus raft, final AddressExchange addresses) {
+        this.config = config;
+        this.raft = raft;
+        this.addresses = addresses;
+    }
+
+    /**
+     * Returns the id for a new node.
+     *
+     * @param wantedId 0 for an id that no node has had, as far as this node knows
+     * @throws IllegalArgumentException if the id is in use, or no node can join this cluster; the message says what to do
+     */
+    int chooseId(final int wantedId) {
+        members().forEach(this::checkCanWelcome);
+        final Membership membership = raft.membership();
+        final int highestId = Math.max(
+                addresses.highestId(),
+                IntStream.concat(
+                                IntStream.of(config.firstMembers()),
+                                IntStream.range(0, membership.memberCount()).map(membership::memberAt))
+                        .max()
+                        .orElse(0));
+        final int nodeId = wantedId != 0 ? wantedId : highestId + 1;
+        if (nodeId < 1) {
+            throw new IllegalArgumentException(
+                    "no id for a new node: nodeId=" + nodeId + "; choose an unused id from 1");
+        }
+        // A learner without an address may be the result of this request, whose answer was lost.
+        if (membership.isVoter(nodeId) || members().stream().anyMatch(member -> member.nodeId() == nodeId)) {
+            throw new IllegalArgumentException("this id belongs to a member: nodeId=" + nodeId + ", " + membership
+                    + "; choose another id, or remove that member first");
+        }
+        if (settingsOf(nodeId).getBytes(StandardCharsets.UTF_8).length > ClientFrame.MAX_TEXT_LENGTH) {
+            throw new IllegalArgumentException("the addresses of the members are too long for a message: maxBytes="
+                    + ClientFrame.MAX_TEXT_LENGTH + "; write the settings of the new node yourself, and then add it");
+        }
+        return nodeId;
+    }
+
+    private void checkCanWelcome(final Member member) {
+        if (addresses.isTooOld(member.nodeId())) {
+            throw new IllegalArgumentException("a member cannot learn the address of a new node: nodeId="
+                    + member.nodeId() + "; start that member with this release, and without peer.version");
+        }
+        if (member.isWildcard()) {
+            throw new IllegalArgumentException("a new node could not connect to a member: member=" + member
+                    + "; start that member with the settings advertise and bind");
+        }
+    }
+
+    /** Returns the settings with which a new node finds the cluster, in the form of a properties file. */
+    String settingsOf(final int nodeId) {
+        return "cluster.id=" + config.clusterId() + "\nnode.id=" + nodeId + "\nmembers="
+                + members().stream()
+                        .filter(member -> member.nodeId() != nodeId)
+                        .map(Member::toString)
+                        .collect(Collectors.joining(","))
+                + "\nfirst.members=" + config.toProperties().getProperty("first.members") + "\n";
+    }
+
+    private List<Member> members() {
+        return addresses.members().stream()
+                .filter(member -> raft.membership().contains(member.nodeId()))
+                .toList();
+    }
+}

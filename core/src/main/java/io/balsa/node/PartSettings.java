@@ -1,0 +1,61 @@
+package io.balsa.node;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.consensus.RaftConfig;
+import io.balsa.network.PeerPublisher;
+import io.balsa.network.ProtocolVersions;
+import io.balsa.network.SnapshotPublisher;
+import io.balsa.snapshot.SnapshotConfig;
+import io.balsa.statemachine.SessionTable;
+import io.balsa.statemachine.StateMachine;
+
+/** Computes the settings of single parts from the settings of their node. */
+final class PartSettings {
+    /** Maximum initial memory for stored replies in bytes. The table grows if it needs more. */
+    private static final long MOST_INITIAL_REPLY_BYTES = 1 << 20;
+
+    private PartSettings() {}
+
+    /** Returns the memory for a short reply to each command that the sessions may have in progress. */
+    static long initialReplyBytes(final NodeConfig config) {
+        final long commands = config.get(NodeSetting.MAX_SESSIONS) * config.get(NodeSetting.SESSION_WINDOW);
+        return Math.min(MOST_INITIAL_REPLY_BYTES, commands * SessionTable.SHORT_REPLY_BYTES);
+    }
+
+    /** Returns the versions of the peer protocol. With an older one in the settings, the node behaves like the release with that protocol. */
+    static ProtocolVersions versions(final NodeConfig config) {
+        return ProtocolVersions.upTo(config.getInt(NodeSetting.PEER_VERSION));
+    }
+
+    /** Returns the newest command version of the node. Releases with an older peer protocol have no command versions. */
+    static int newestCommandVersion(final NodeConfig config, final StateMachine stateMachine) {
+        return versions(config).contain(ProtocolVersions.COMMAND_VERSIONS)
+                ? Math.min(stateMachine.commandVersion(), config.getInt(NodeSetting.MAX_COMMAND_VERSION))
+                : 0;
+    }
+
+    static int maxMessageLength(final NodeConfig config) {
+        final int maxPayloadLength = config.getInt(NodeSetting.MAX_COMMAND_BYTES)
+                + EntryFrame.MAX_PAYLOAD_LENGTH
+                - EntryFrame.MAX_COMMAND_LENGTH;
+        return Math.max(
+                PeerPublisher.maxMessageLength(config.getInt(NodeSetting.APPEND_MAX_BYTES), maxPayloadLength),
+                SnapshotPublisher.maxMessageLength(SnapshotConfig.MAX_CHUNK_LENGTH));
+    }
+
+    static RaftConfig raftConfig(final NodeConfig config, final Environment environment) {
+        return RaftConfig.builder(config.nodeId())
+                .ticks(config.getInt(NodeSetting.ELECTION_TICKS), config.getInt(NodeSetting.HEARTBEAT_TICKS))
+                .maxEntriesPerAppend(config.getInt(NodeSetting.APPEND_MAX_ENTRIES))
+                .maxInflightAppends(config.getInt(NodeSetting.INFLIGHT_MAX))
+                .maxUncommittedEntries(config.getInt(NodeSetting.UNCOMMITTED_MAX))
+                .eagerCommit(config.isOn(NodeSetting.EAGER_COMMIT))
+                .leaseDurationNs(LeadershipNotice.leaseNs(config))
+                .maxApplyAheadEntries(config.isOn(NodeSetting.APPLY_BEFORE_PERSIST) ? Integer.MAX_VALUE : 0)
+                .quietStart(true)
+                .stepDownOnRemoval(false)
+                .firstReadId(1 + (environment.nextRandom() >>> 1 & 0xFF_FFFF_FFFFL))
+                .seed(environment.nextRandom())
+                .build();
+    }
+}

@@ -1,0 +1,344 @@
+package io.balsa.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
+import io.balsa.client.ClusterChange;
+import io.balsa.codec.sbe.client.ClusterOperation;
+import io.balsa.example.ReplicatedCounter;
+import io.balsa.testing.Background;
+import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Ports;
+import io.balsa.testing.SmallNode;
+import io.balsa.testing.Spin;
+import io.balsa.typed.TypedClient;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes join and move, and the other nodes keep running with their settings. */
+class NodeAddressTest {
+    @RegisterExtension
+    private final CapturedLog log = new CapturedLog("io.balsa.node");
+
+    private final Map<Integer, NodeConfig.Builder> settings = new HashMap<>();
+    private final Map<Integer, RaftNode> nodes = new HashMap<>();
+
+    @TempDir
+    private Path directory;
+
+    @AfterEach
+    void closeNodes() {
+        CloseHelper.closeAll(nodes.values());
+    }
+
+    @Test
+    void shouldKeepDataAndClientsWhenAllFirstMembersAreReplaced() {
+        begin(1);
+        try (TypedClient<Long, String, Long> client = client()) {
+            client.command(5L);
+            assertThat(List.of(join(), join(), join())).containsExactly(2, 3, 4);
+            change(ClusterOperation.REMOVE, 1);
+            stop(1);
+            client.command(1L);
+            final int leaderId = nodes.get(2).status().leaderId();
+            stop(leaderId);
+
+            assertThat(client.command(1L)).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void shouldFindEachOtherWhenTheMembersInTheSettingsAreGone() {
+        begin(1);
+        join();
+        join();
+        change(ClusterOperation.REMOVE, 1);
+        stop(1);
+        stop(2);
+        stop(3);
+
+        start(2);
+        start(3);
+
+        assertThat(add(2, 1)).isEqualTo(1);
+        assertThat(nodes.get(2).status().members()).containsExactly(self(2), self(3));
+    }
+
+    @Test
+    void shouldFollowALeaderThatJoinedWhileThisNodeWasDown() {
+        begin(3);
+        stop(3);
+        join();
+        join();
+        change(ClusterOperation.LEAD, 5);
+        stop(1);
+        stop(2);
+
+        start(3);
+
+        assertThat(add(3, 1)).as("needs the acknowledgement of node 3").isEqualTo(1);
+    }
+
+    @Test
+    void shouldReachEachNodeWhenItMoves() {
+        begin(3);
+        for (int nodeId = 1; nodeId <= 3; nodeId++) {
+            stop(nodeId);
+            settings.get(nodeId).advertise(newAddress());
+            start(nodeId);
+
+            change(ClusterOperation.LEAD, nodeId);
+            assertThat(add(nodeId % 3 + 1, 1)).isEqualTo(nodeId);
+        }
+        awaitSameAddresses();
+    }
+
+    @Test
+    void shouldTakeTheNewAddressWhenAMovedNodeHasLostItsDisk() {
+        begin(3);
+        add(1, 5);
+        for (int move = 0; move < 3; move++) {
+            stop(1);
+            if (move == 2) {
+                IoUtil.delete(directory.resolve("node-1").toFile(), false);
+            }
+            settings.get(1).advertise(newAddress());
+            start(1);
+            awaitSameAddresses();
+        }
+
+        assertThat(add(1, 1)).isEqualTo(6);
+    }
+
+    @Test
+    void shouldWithdrawAnAddressWhenTheNodeReturnsToThatOfTheSettings() {
+        begin(3);
+        for (final String address : List.of(newAddress(), "")) {
+            stop(1);
+            settings.get(1).advertise(address);
+            start(1);
+            awaitSameAddresses();
+        }
+
+        assertThat(nodes.get(3).status().members())
+                .isEqualTo(settings.get(3).build().members());
+    }
+
+    /** Each node knows its own new address, and that of one other node. */
+    @Test
+    void shouldElectALeaderWhenAllNodesComeBackWithNewAddresses() {
+        begin(3);
+        join();
+        add(1, 5);
+        List.of(1, 2, 3, 4).forEach(this::stop);
+        settings.values().forEach(config -> config.advertise(newAddress()));
+        final Member seed = settings.get(2).build().self();
+        for (final int nodeId : List.of(1, 3, 4)) {
+            settings.get(nodeId).members(seed).firstMembers(1, 2, 3);
+        }
+
+        List.of(1, 2, 3, 4).forEach(this::start);
+
+        awaitSameAddresses();
+        assertThat(add(4, 1)).isEqualTo(6);
+    }
+
+    @Test
+    void shouldUseTheSettingsWhenTheOperatorHasChangedThemAfterAnAnnouncement() {
+        begin(1);
+        join();
+        awaitSameAddresses();
+        stop(1);
+        stop(2);
+        final Member[] moved = LocalCluster.membersOnFreePorts(2);
+
+        settings.get(1).members(moved).firstMembers(1);
+        start(1);
+
+        Spin.until(() -> nodes.get(1).status().members().size() == 2);
+        assertThat(nodes.get(1).status().members()).containsExactly(moved);
+    }
+
+    @Test
+    void shouldStartNoSecondClusterWhenTheOnlyFirstMemberLosesItsDisk() {
+        begin(1);
+        join();
+        join();
+        add(1, 5);
+        stop(1);
+        IoUtil.delete(directory.resolve("node-1").toFile(), false);
+        settings.get(1).set(NodeSetting.ELECTION_TICKS, 200);
+
+        start(1);
+
+        assertThat(add(1, 1)).isEqualTo(6);
+    }
+
+    @Test
+    void shouldLeaveTheAddressToItsSuccessorWhenAReplacedNodeComesBack() {
+        begin(3);
+        stop(3);
+        settings.get(3).advertise(newAddress()).dataDirectory(directory.resolve("successor"));
+        start(3);
+        awaitSameAddresses();
+        final Member successor = self(3);
+        stop(3);
+
+        settings.get(3).advertise("").dataDirectory(directory.resolve("node-3"));
+        start(3);
+
+        Spin.until(
+                () -> !log.linesWith("if another machine has replaced this one").isEmpty());
+        assertThat(nodes.get(1).status().members()).contains(successor);
+    }
+
+    @Test
+    void shouldGiveEachNodeItsOwnIdWhenSeveralJoinAtOnce() {
+        begin(3);
+        final ClientConfig cluster = cluster();
+
+        final List<CompletableFuture<Properties>> joins = Stream.generate(
+                        () -> Background.supply(() -> ClusterChange.join(cluster, 0)))
+                .limit(6)
+                .toList();
+
+        assertThat(joins.stream().map(join -> join.join().getProperty("node.id")))
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void shouldNotUseAnIdAgainWhenItsNodeWasRemoved() {
+        begin(1);
+        join();
+        change(ClusterOperation.REMOVE, 2);
+        stop(2);
+        stop(1);
+        start(1);
+
+        assertThat(join()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldRejectAJoinWhenTheIdBelongsToAMember() {
+        begin(1);
+        assertThat(ClusterChange.join(cluster(), 9)).containsEntry("node.id", "9");
+        assertThat(ClusterChange.join(cluster(), 9))
+                .as("repeated before the node has run")
+                .containsEntry("node.id", "9");
+
+        assertThatThrownBy(() -> ClusterChange.join(cluster(), 1))
+                .isInstanceOf(ClientException.class)
+                .hasMessageContaining("this id belongs to a member: nodeId=1");
+    }
+
+    @Test
+    void shouldRejectAJoinWhenAMemberCannotLearnAddresses() {
+        begin(2);
+        stop(2);
+        settings.get(2).set(NodeSetting.PEER_VERSION, 4);
+        start(2);
+        add(1, 1);
+
+        assertThatThrownBy(() -> ClusterChange.join(cluster(), 0))
+                .hasMessageContaining("cannot learn the address of a new node")
+                .hasMessageContaining("without peer.version");
+    }
+
+    @Test
+    void shouldListenOnTheBoundAddressWhenAnotherOneIsAdvertised() {
+        final Member bound = LocalCluster.membersOnFreePorts(1)[0];
+        final Member advertised = new Member(1, "127.0.0.2", Ports.free(), Ports.free());
+        settings.put(1, config(1).members(advertised).bind(bound.address()));
+        start(1);
+
+        try (TypedClient<Long, String, Long> client = new TypedClient<>(
+                BalsaClient.connect(ClientConfig.of(bound.clientAddress())), ReplicatedCounter.CODECS)) {
+            assertThat(client.command(1L)).isEqualTo(1);
+        }
+        assertThat(add(1, 1)).isEqualTo(2);
+        assertThat(nodes.get(1).status().members()).containsExactly(advertised);
+    }
+
+    private void begin(final int size) {
+        final Member[] members = LocalCluster.membersOnFreePorts(size);
+        for (int nodeId = 1; nodeId <= size; nodeId++) {
+            settings.put(nodeId, config(nodeId).members(members));
+            start(nodeId);
+        }
+    }
+
+    private NodeConfig.Builder config(final int nodeId) {
+        return SmallNode.config().clusterId(7).nodeId(nodeId).dataDirectory(directory.resolve("node-" + nodeId));
+    }
+
+    /** Starts a new voter, and returns its id. */
+    private int join() {
+        final Properties given = ClusterChange.join(cluster(), 0);
+        final int nodeId = Integer.parseInt(given.getProperty("node.id"));
+        settings.put(nodeId, config(nodeId).properties(given).advertise(newAddress()));
+        start(nodeId);
+        Spin.until(() -> nodes.get(nodeId).status().membership().isLearner(nodeId));
+        change(ClusterOperation.ADD_VOTER, nodeId);
+        return nodeId;
+    }
+
+    private void start(final int nodeId) {
+        nodes.put(nodeId, RaftNode.launch(settings.get(nodeId).build(), new ReplicatedCounter()));
+    }
+
+    private void stop(final int nodeId) {
+        nodes.remove(nodeId).close();
+    }
+
+    private Member self(final int nodeId) {
+        return nodes.get(nodeId).config().self();
+    }
+
+    private void awaitSameAddresses() {
+        final List<Member> expected =
+                nodes.keySet().stream().sorted().map(this::self).toList();
+        Spin.until(() ->
+                nodes.values().stream().allMatch(node -> node.status().members().equals(expected)));
+    }
+
+    private void change(final ClusterOperation operation, final int nodeId) {
+        ClusterChange.send(cluster(), operation, nodeId);
+    }
+
+    /** Adds a number with a client in the process of a node, and returns the sum. */
+    private long add(final int nodeId, final long amount) {
+        try (TypedClient<Long, String, Long> client =
+                new TypedClient<>(BalsaClient.of(nodes.get(nodeId)), ReplicatedCounter.CODECS)) {
+            return client.command(amount);
+        }
+    }
+
+    private TypedClient<Long, String, Long> client() {
+        return new TypedClient<>(BalsaClient.connect(cluster()), ReplicatedCounter.CODECS);
+    }
+
+    private ClientConfig cluster() {
+        return ClientConfig.of(nodes.values().stream()
+                .map(node -> node.config().self().clientAddress())
+                .collect(Collectors.joining(",")));
+    }
+
+    private static String newAddress() {
+        return "127.0.0.1:" + Ports.free() + ":" + Ports.free();
+    }
+}
