@@ -119,7 +119,7 @@
         <field name="generation" id="3" type="int64" description="Increases with each new address of that node, from 1"/>
         <field name="address" id="4" type="Address"/>
     </sbe:message>
-    <sbe:message name="Introduction" id="9" sinceVersion="5" blockLength="296"
+    <sbe:message name="Introduction" id="9" sinceVersion="5" blockLength="304"
                  description="Address of the sender, for a member that has no connection with it. The member closes the connection, or replies with Refused">
         <field name="clusterId" id="1" type="int64" description="Cluster of the sender"/>
         <field name="nodeId" id="2" type="int32" description="Id of the sender"/>

@@ -1,6 +1,7 @@
 package io.balsa.network;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,17 @@ public final class FreePorts {
             }
         }
         return ports;
+    }
+
+    /**
+     * Checks that a process could listen on a port now.
+     *
+     * @throws IOException if the port is in use, or the host is not this machine
+     */
+    public static void check(final String host, final int port) throws IOException {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(host, port));
+        }
     }
 
     private static boolean isFree(final int port) {

@@ -41,13 +41,6 @@ public final class NodeConfig {
             "sync.policy",
             "threading.mode");
 
-    /** Matches quotes, a home directory, a URL, a variable, and a comment after the value. */
-    private static final Pattern FOR_A_SHELL = Pattern.compile("^[\"'~]|^file:|\\$[{(A-Za-z]|^%\\w+%|\\s#");
-
-    private static final Pattern ID_LIST = Pattern.compile("\\s*\\d+\\s*(,\\s*\\d+\\s*)*");
-
-    private static final Pattern DIGITS = Pattern.compile("[+-]?\\d+");
-
     private final long clusterId;
     private final int nodeId;
     private final List<Member> members;
@@ -227,8 +220,7 @@ public final class NodeConfig {
         if (bound != null) {
             properties.setProperty("bind", bound.address());
         }
-        final String path = dataDirectory.toString();
-        properties.setProperty("data.dir", isForAShell(path) ? asItStands(path) : path);
+        properties.setProperty("data.dir", settingOf(dataDirectory));
         properties.setProperty("sync.policy", syncPolicy.name());
         properties.setProperty("threading.mode", threadingMode.name());
         properties.putAll(tls.toProperties());
@@ -238,15 +230,9 @@ public final class NodeConfig {
         return properties;
     }
 
-    private static boolean isForAShell(final String path) {
-        return !path.startsWith("./")
-                && !path.startsWith("/./")
-                && FOR_A_SHELL.matcher(path).find();
-    }
-
-    /** Returns the same path in a form that is not taken for a mistake. */
-    private static String asItStands(final String path) {
-        return (path.startsWith("/") ? "/." : "./") + path;
+    /** Returns the value of {@code data.dir} for any directory, also one whose name looks like a variable or a comment. */
+    public static String settingOf(final Path directory) {
+        return SettingText.of(directory);
     }
 
     private void check() {
@@ -391,7 +377,7 @@ public final class NodeConfig {
         public Builder properties(final Properties properties) {
             for (final String key : new TreeSet<>(properties.stringPropertyNames())) {
                 final String value = properties.getProperty(key).trim();
-                property(key, "data.dir".equals(key) ? value : unquoted(value));
+                property(key, "data.dir".equals(key) ? value : SettingText.unquoted(value));
             }
             return this;
         }
@@ -407,20 +393,20 @@ public final class NodeConfig {
 
         private void property(final String key, final String value) {
             switch (key) {
-                case "cluster.id" -> clusterId = number(key, value);
-                case "node.id" -> nodeId = id(key, value);
+                case "cluster.id" -> clusterId = SettingText.number(key, value);
+                case "node.id" -> nodeId = SettingText.id(key, value);
                 case "members" -> {
                     members.clear();
                     for (final String member : value.split(",", -1)) {
                         members.add(Member.parse(member));
                     }
                 }
-                case "first.members" -> firstMembers = ids(key, value);
+                case "first.members" -> firstMembers = SettingText.ids(key, value);
                 case "advertise" -> advertise = value;
                 case "bind" -> bind = value;
-                case "data.dir" -> dataDirectory = directory(key, value);
-                case "sync.policy" -> syncPolicy = oneOf(SyncPolicy.class, key, value);
-                case "threading.mode" -> threadingMode = oneOf(ThreadingMode.class, key, value);
+                case "data.dir" -> dataDirectory = SettingText.directory(key, value);
+                case "sync.policy" -> syncPolicy = SettingText.oneOf(SyncPolicy.class, key, value);
+                case "threading.mode" -> threadingMode = SettingText.oneOf(ThreadingMode.class, key, value);
                 case "tls.mode", "tls.certificate", "tls.key", "tls.authorities" ->
                     tlsProperties.setProperty(key, value);
                 default -> {
@@ -437,74 +423,6 @@ public final class NodeConfig {
                 }
             }
             throw new IllegalArgumentException("unknown setting: " + key + KeyHint.of(key, keys()));
-        }
-
-        private static String unquoted(final String value) {
-            final int last = value.length() - 1;
-            final boolean isQuoted =
-                    last > 0 && value.charAt(0) == value.charAt(last) && "\"'".indexOf(value.charAt(0)) >= 0;
-            return isQuoted ? value.substring(1, last).trim() : value;
-        }
-
-        /**
-         * Reads the data directory. No shell processes the settings, so texts that only a shell would replace are rejected. Otherwise they
-         * would become names of directories.
-         */
-        private static Path directory(final String key, final String value) {
-            if (value.isEmpty()) {
-                throw new IllegalArgumentException(
-                        "setting is empty: " + key + "=; name a folder, . for the one where the process runs");
-            }
-            if (isForAShell(value)) {
-                throw new IllegalArgumentException("not a plain path: " + key + "=" + value
-                        + "; write all of it, without quotes, ~, file:, variables or a comment behind it, or "
-                        + asItStands(value) + " if earlier starts made a folder of that very name");
-            }
-            return PathText.parse(value);
-        }
-
-        private static int[] ids(final String key, final String value) {
-            if (!ID_LIST.matcher(value).matches()) {
-                throw new IllegalArgumentException(
-                        "not a list of node ids: " + key + "=" + value + "; separate them with commas, as in 1,2,3");
-            }
-            return Stream.of(value.split(",", -1))
-                    .mapToInt(id -> id(key, id.trim()))
-                    .toArray();
-        }
-
-        private static int id(final String key, final String value) {
-            final long number = number(key, value);
-            if (number != (int) number) {
-                throw outOfRange(key, value, Integer.MAX_VALUE);
-            }
-            return (int) number;
-        }
-
-        private static long number(final String key, final String value) {
-            try {
-                return Long.parseLong(value);
-            } catch (final NumberFormatException e) {
-                if (DIGITS.matcher(value).matches()) {
-                    throw outOfRange(key, value, Long.MAX_VALUE);
-                }
-                throw new IllegalArgumentException("setting is not a number: " + key + "=" + value
-                        + "; write digits alone, and a comment on a line of its own");
-            }
-        }
-
-        private static IllegalArgumentException outOfRange(final String key, final String value, final long most) {
-            return new IllegalArgumentException("setting out of range: " + key + "=" + value + "; take 1 to " + most);
-        }
-
-        private static <E extends Enum<E>> E oneOf(final Class<E> type, final String key, final String value) {
-            for (final E constant : type.getEnumConstants()) {
-                if (constant.name().equals(value.toUpperCase(Locale.ROOT))) {
-                    return constant;
-                }
-            }
-            throw new IllegalArgumentException("no such value: " + key + "=" + value + "; take one of "
-                    + Arrays.toString(type.getEnumConstants()));
         }
     }
 }

@@ -163,13 +163,23 @@ public final class TlsConfig {
 
     /** Logs a warning if the certificate does not name this node. Then other nodes and all clients reject it. */
     public void checkNode(final long clusterId, final int nodeId) {
-        if (mode != TlsMode.OFF) {
-            contexts();
-            final String mismatch = NodeCertificate.mismatch(own, clusterId, nodeId);
-            if (mismatch != null) {
-                LOGGER.log(Level.WARNING, "others will reject this node: reason=" + mismatch);
-            }
+        final String mismatch = mismatch(clusterId, nodeId);
+        if (mismatch != null) {
+            LOGGER.log(Level.WARNING, "others will reject this node: reason=" + mismatch);
         }
+    }
+
+    /**
+     * Returns why the own certificate is not that of a node. Returns null if it is, if it is not known, or if TLS is off.
+     *
+     * @throws IllegalArgumentException if a certificate or key cannot be used
+     */
+    public @Nullable String mismatch(final long clusterId, final int nodeId) {
+        if (mode == TlsMode.OFF) {
+            return null;
+        }
+        contexts();
+        return NodeCertificate.mismatch(own, clusterId, nodeId);
     }
 
     private synchronized Supplier<SSLContext> contexts() {

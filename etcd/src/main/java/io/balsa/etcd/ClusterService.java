@@ -23,42 +23,39 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The service {@code etcdserverpb.Cluster}: the members of the cluster.
  *
- * <p>The ids of the members are the node ids of Balsa. A new node must already be in the settings of all nodes; adding it here makes it a
- * member.
+ * <p>The ids of the members are the node ids of Balsa. A node that is not in the settings becomes a learner first. It has no name and no
+ * address until it has started and announced one.
  */
 final class ClusterService {
     private static final String NAME = "etcdserverpb.Cluster/";
     private static final String PATH = "/v3/cluster/member/";
+    private static final Pattern PEER_URL = Pattern.compile("https?://[^/\\s]+:\\d{1,5}");
 
     private final RaftNode node;
     private final StoreAccess access;
     private final Headers headers;
-    private final Map<Integer, String> addresses;
-    private final String scheme;
+    private final EtcdSettings settings;
     private final Executor changes;
 
-    /**
-     * @param addresses addresses for clients of etcd, by node id
-     * @param isEncrypted whether clients of etcd need TLS
-     * @param changes runs changes, which block until they have taken effect
-     */
+    /** @param changes runs changes, which block until they have taken effect */
     ClusterService(
             final RaftNode node,
             final StoreAccess access,
             final Headers headers,
-            final Map<Integer, String> addresses,
-            final boolean isEncrypted,
+            final EtcdSettings settings,
             final Executor changes) {
         this.node = node;
         this.access = access;
         this.headers = headers;
-        this.addresses = addresses;
-        scheme = isEncrypted ? "https://" : "http://";
+        this.settings = settings;
         this.changes = changes;
     }
 
@@ -106,22 +103,26 @@ final class ClusterService {
 
     private List<ClusterMember> memberList() {
         final Membership membership = node.status().membership();
-        final List<ClusterMember> members = new ArrayList<>();
-        for (final Member member : node.config().members()) {
-            if (membership.contains(member.nodeId())) {
-                members.add(message(member, membership.isLearner(member.nodeId())));
-            }
-        }
-        return members;
+        return IntStream.range(0, membership.memberCount())
+                .map(membership::memberAt)
+                .mapToObj(nodeId -> message(nodeId, membership.isLearner(nodeId)))
+                .toList();
+    }
+
+    private ClusterMember message(final int nodeId, final boolean isLearner) {
+        return node.status().members().stream()
+                .filter(member -> member.nodeId() == nodeId)
+                .findFirst()
+                .map(member -> message(member, isLearner))
+                .orElseGet(() -> new ClusterMember(nodeId, "", List.of(), List.of(), isLearner));
     }
 
     private ClusterMember message(final Member member, final boolean isLearner) {
-        final String address = addresses.get(member.nodeId());
         return new ClusterMember(
                 member.nodeId(),
                 "node-" + member.nodeId(),
                 List.of(peerUrl(member)),
-                address == null ? List.of() : List.of(scheme + address),
+                List.of((settings.tls() == null ? "http://" : "https://") + settings.addressOf(member)),
                 isLearner);
     }
 
@@ -130,15 +131,24 @@ final class ClusterService {
     }
 
     private CompletableFuture<MemberAddResponse> add(final @Nullable String token, final MemberAddRequest request) {
+        if (request.peerUrls().isEmpty() || !request.peerUrls().stream().allMatch(PEER_URL.asMatchPredicate())) {
+            throw Status.INVALID_ARGUMENT
+                    .withDescription("etcdserver: given member URLs are invalid")
+                    .asRuntimeException();
+        }
+        if (node.status().members().stream().map(ClusterService::peerUrl).anyMatch(request.peerUrls()::contains)) {
+            throw EtcdError.PEER_URL_EXISTS.exception();
+        }
         final Member added = node.config().members().stream()
                 .filter(member -> request.peerUrls().contains(peerUrl(member)))
                 .findFirst()
-                .orElseThrow(() -> Status.INVALID_ARGUMENT
-                        .withDescription("etcdserver: given member URLs are invalid: no node has this address in the"
-                                + " setting members; add it there on all nodes first")
-                        .asRuntimeException());
-        if (node.status().membership().contains(added.nodeId())) {
-            throw EtcdError.PEER_URL_EXISTS.exception();
+                .orElse(null);
+        if (added == null) {
+            return administer(token, config -> ClusterChange.join(config, 0)).thenApply(given -> {
+                final int nodeId = Integer.parseInt(given.getProperty("node.id"));
+                final ClusterMember learner = new ClusterMember(nodeId, "", request.peerUrls(), List.of(), true);
+                return new MemberAddResponse(header(), learner, memberList());
+            });
         }
         final ClusterOperation operation =
                 request.isLearner() ? ClusterOperation.ADD_LEARNER : ClusterOperation.ADD_VOTER;
@@ -162,7 +172,7 @@ final class ClusterService {
     private CompletableFuture<MembersResponse> update(final MemberUpdateRequest request) {
         nodeId(request.id());
         throw Status.UNIMPLEMENTED
-                .withDescription("balsa: the addresses of members are in the setting members of each node")
+                .withDescription("balsa: each node announces its own address; restart it with the setting advertise")
                 .asRuntimeException();
     }
 
@@ -185,10 +195,14 @@ final class ClusterService {
         return memberId == (int) memberId && node.status().membership().contains((int) memberId);
     }
 
-    /** Makes a change if the user may do everything. Only such users can read the rights. */
     private CompletableFuture<Void> change(
             final @Nullable String token, final ClusterOperation operation, final int nodeId) {
-        return CompletableFuture.runAsync(
+        return administer(token, config -> ClusterChange.send(config, operation, nodeId)).thenAccept(members -> {});
+    }
+
+    /** Makes a change if the user may do everything. Only such users can read the rights. */
+    private <T> CompletableFuture<T> administer(final @Nullable String token, final Function<ClientConfig, T> change) {
+        return CompletableFuture.supplyAsync(
                 () -> {
                     AuthService.users(access.as(token)).read();
                     try {
@@ -198,7 +212,7 @@ final class ClusterService {
                                 .node(node)
                                 .credentials(credentials)
                                 .build();
-                        ClusterChange.send(config, operation, nodeId);
+                        return change.apply(config);
                     } catch (final ClientException e) {
                         throw Status.FAILED_PRECONDITION
                                 .withDescription("balsa: " + e.getMessage())

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Settings of the gateway.
  *
  * @param port port for clients of etcd
- * @param addresses addresses at which clients reach the gateways of the members, by node id
+ * @param addresses addresses at which clients reach the gateways of the members, by node id; empty if all use the same port
  * @param maxRequestBytes maximum length of a request
  * @param maxTxnOperations maximum number of operations in a transaction
  * @param progressIntervalS seconds between notices about the progress of idle watches
@@ -55,9 +55,6 @@ record EtcdSettings(
         final TreeSet<String> unknown = new TreeSet<>(properties.stringPropertyNames());
         final int port = number(properties, PORT, null, MAX_PORT);
         final Map<Integer, String> addresses = new HashMap<>();
-        for (final Member member : node.members()) {
-            addresses.put(member.nodeId(), member.host() + ":" + port);
-        }
         final String given = properties.getProperty(ADDRESSES);
         if (given != null) {
             for (final String address : given.split(",", -1)) {
@@ -88,6 +85,11 @@ record EtcdSettings(
                     + String.join(", ", KEYS) + ", " + String.join(", ", ServerTls.KEYS));
         }
         return settings;
+    }
+
+    /** Returns the address at which clients reach the gateway of a member. */
+    String addressOf(final Member member) {
+        return addresses.getOrDefault(member.nodeId(), member.host() + ":" + port);
     }
 
     /** Returns the maximum length of a request. */

@@ -1,5 +1,6 @@
 package io.balsa.kv.tools;
 
+import io.balsa.client.ClientException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Comparator;
@@ -8,8 +9,8 @@ import java.util.List;
 /**
  * Adds a node to a cluster on this machine, while the cluster serves its clients.
  *
- * <p>A node reads the addresses of the other nodes from its settings when it starts. So each node is restarted, one at a time, to
- * learn the address of the new node. After an interruption, a second call starts from the beginning, with the same new node.
+ * <p>The new node announces its address. Nodes with an older protocol read addresses only from their settings. If there is such a node, all
+ * are restarted, one at a time. After an interruption, a second call starts from the beginning, with the same new node.
  *
  * <p>Threading: one owner; blocks.
  */
@@ -30,31 +31,49 @@ final class ClusterGrowth {
 
     /** Adds a node. Starts nodes of the cluster that are not running. */
     void grow(final ClusterProcesses before) {
+        before.checkWhole();
         before.start();
         final int leaderId = before.awaitLeader(startTimeout);
-        // This changes nothing. But if the user may not add nodes, it fails before the first restart, which would
-        // interrupt clients.
+        // This changes nothing. But if the user may not add nodes, it fails before the folder is changed.
         new ClusterMembers(before.clientAddresses(), before.clusterId(), user, out).lead(leaderId);
         final ClusterProcesses cluster = before.withJoining();
         final ClusterMembers members = new ClusterMembers(cluster.clientAddresses(), cluster.clusterId(), user, out);
-        for (final NodeProcess node : inOrder(cluster, leaderId)) {
-            cluster.restart(node, startTimeout);
-            out.println("node " + node.member().nodeId() + " started: pid=" + node.pid());
-            if (node.member().nodeId() != cluster.joiningId()) {
+        final int nodeId = cluster.joiningId();
+        final NodeProcess newNode = cluster.node(nodeId);
+        if (members.survey().isOtherMember(nodeId) || tryJoin(members, nodeId)) {
+            restart(cluster, newNode);
+            members.promote(nodeId, newNode.member().clientAddress());
+        } else {
+            for (final NodeProcess node : othersInOrder(cluster, leaderId)) {
+                restart(cluster, node);
                 members.awaitCaughtUp(node.member().clientAddress());
             }
+            restart(cluster, newNode);
+            members.add(nodeId);
         }
-        members.add(cluster.joiningId());
         cluster.withJoined();
     }
 
-    /** Returns the restart order: followers, then the leader, whose restart interrupts clients, then the new node. */
-    private static List<NodeProcess> inOrder(final ClusterProcesses cluster, final int leaderId) {
+    private boolean tryJoin(final ClusterMembers members, final int nodeId) {
+        try {
+            members.join(nodeId);
+            return true;
+        } catch (final ClientException e) {
+            out.println("the nodes are restarted to learn the new address: reason=" + e.getMessage());
+            return false;
+        }
+    }
+
+    private void restart(final ClusterProcesses cluster, final NodeProcess node) {
+        cluster.restart(node, startTimeout);
+        out.println("node " + node.member().nodeId() + " started: pid=" + node.pid());
+    }
+
+    /** Returns the former nodes. The leader is last, because its restart interrupts clients. */
+    private static List<NodeProcess> othersInOrder(final ClusterProcesses cluster, final int leaderId) {
         return cluster.nodes().stream()
-                .sorted(Comparator.comparingInt(node -> {
-                    final int nodeId = node.member().nodeId();
-                    return nodeId == cluster.joiningId() ? 2 : nodeId == leaderId ? 1 : 0;
-                }))
+                .filter(node -> node.member().nodeId() != cluster.joiningId())
+                .sorted(Comparator.comparing(node -> node.member().nodeId() == leaderId))
                 .toList();
     }
 }

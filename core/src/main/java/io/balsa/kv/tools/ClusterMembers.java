@@ -9,9 +9,13 @@ import io.balsa.codec.sbe.client.ClusterOperation;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds and removes members of a running cluster, and moves its leader. The nodes may be on any machine. Prints a line per step.
@@ -46,18 +50,14 @@ final class ClusterMembers {
         return ClientConfig.builder().members(addresses).clusterId(clusterId);
     }
 
-    /** Adds all nodes to a table. Nodes that do not answer are added without their ids, which are unknown. */
+    /** Adds all nodes to a table. The id of a node that does not answer is unknown, unless another one names it. */
     void addTo(final StatusTable table) {
-        final List<String> problems = new ArrayList<>();
-        final Map<String, StatusReport> reports = reports(problems);
-        if (reports.isEmpty()) {
-            throw new ClusterException("no node answers: " + String.join(", ", problems)
+        final ClusterSurvey survey = survey();
+        if (survey.reports().isEmpty()) {
+            throw new ClusterException("no node answers: " + String.join(", ", survey.problems())
                     + "; check that the nodes are running, and that these are their client ports");
         }
-        for (final String address : addresses.split(",", -1)) {
-            final StatusReport report = reports.get(address);
-            table.add(report == null ? 0 : report.nodeId(), address, 0, report);
-        }
+        survey.nodes().forEach(node -> table.add(node.nodeId(), node.address(), 0, node.report()));
     }
 
     /** Transfers leadership to a node. */
@@ -79,13 +79,29 @@ final class ClusterMembers {
     void add(final int nodeId) {
         final String address = addressOf(nodeId);
         change(ClusterOperation.ADD_LEARNER, nodeId, "is a learner");
+        promote(nodeId, address);
+    }
+
+    /**
+     * Adds a learner for a node that does not run yet, and returns its settings.
+     *
+     * @param nodeId 0 for any
+     */
+    Properties join(final int nodeId) {
+        final Properties settings = ClusterChange.join(administrator(), nodeId);
+        out.println("node " + settings.getProperty("node.id") + " is a learner");
+        return settings;
+    }
+
+    /** Makes the running learner at an address a voter, when it has caught up. */
+    void promote(final int nodeId, final String address) {
         awaitCaughtUp(address);
         change(ClusterOperation.ADD_VOTER, nodeId, "votes");
     }
 
     /** Waits until the node at an address has applied every entry that any node now knows to be committed. */
     void awaitCaughtUp(final String address) {
-        final long index = reports(new ArrayList<>()).values().stream()
+        final long index = survey().reports().stream()
                 .mapToLong(StatusReport::commitIndex)
                 .max()
                 .orElse(0);
@@ -95,7 +111,7 @@ final class ClusterMembers {
             if (System.nanoTime() - toldNs >= TELL_INTERVAL_NS) {
                 toldNs = System.nanoTime();
                 out.println("node " + report.nodeId() + " is catching up: applied=" + report.appliedIndex() + " of "
-                        + index);
+                        + index + (report.leaderId() == 0 ? "; it has no connection with the leader, see its log" : ""));
             }
             NodeProcess.pause();
             report = StatusProbe.ask(address, clusterId, PROBE_TIMEOUT);
@@ -103,9 +119,11 @@ final class ClusterMembers {
     }
 
     private void change(final ClusterOperation operation, final int nodeId, final String outcome) {
-        final byte[] credentials = user.credentials(clientConfig().build());
-        out.println("node " + nodeId + " " + outcome + ": "
-                + ClusterChange.send(clientConfig().credentials(credentials).build(), operation, nodeId));
+        out.println("node " + nodeId + " " + outcome + ": " + ClusterChange.send(administrator(), operation, nodeId));
+    }
+
+    private ClientConfig administrator() {
+        return clientConfig().credentials(user.credentials(clientConfig().build())).build();
     }
 
     /**
@@ -114,34 +132,21 @@ final class ClusterMembers {
      * @throws ClusterException when the node does not answer at any of the addresses
      */
     String addressOf(final int nodeId) {
-        final List<String> problems = new ArrayList<>();
-        final Map<String, StatusReport> reports = reports(problems);
-        for (final Map.Entry<String, StatusReport> each : reports.entrySet()) {
-            if (each.getValue().nodeId() == nodeId) {
-                return each.getKey();
+        final ClusterSurvey survey = survey();
+        for (final ClusterSurvey.Node node : survey.nodes()) {
+            if (node.nodeId() == nodeId && node.report() != null) {
+                return node.address();
             }
         }
         throw new ClusterException("the node does not answer at any of these addresses: node=" + nodeId + ", addresses="
                 + addresses + ", nodes found="
-                + reports.values().stream().map(StatusReport::nodeId).toList()
-                + (problems.isEmpty() ? "" : ", problems=" + problems)
+                + survey.reports().stream().map(StatusReport::nodeId).toList()
+                + (survey.problems().isEmpty() ? "" : ", problems=" + survey.problems())
                 + "; start the node, and give its client address together with that of another node");
     }
 
-    /**
-     * Returns the status reports of the nodes that answer, by address.
-     *
-     * @param problems receives the reasons why other nodes do not answer
-     */
-    private Map<String, StatusReport> reports(final List<String> problems) {
-        final Map<String, StatusReport> reports = new LinkedHashMap<>();
-        for (final String address : addresses.split(",", -1)) {
-            try {
-                reports.put(address, StatusProbe.ask(address, clusterId, PROBE_TIMEOUT));
-            } catch (final ClientException e) {
-                problems.add(e.getMessage());
-            }
-        }
-        return reports;
+    /** Asks all nodes for their status. */
+    ClusterSurvey survey() {
+        return ClusterSurvey.of(List.of(addresses.split(",", -1)), clusterId, PROBE_TIMEOUT);
     }
 }

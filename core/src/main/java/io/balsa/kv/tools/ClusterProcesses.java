@@ -19,6 +19,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes of a cluster on this machine. Each node is a process, and listens on loopback.
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
  *   FOLDER/node-2/
  * </pre>
  *
+ * <p>A folder can instead contain a single {@link JoinedNode}, whose cluster is elsewhere.
+ *
  * <p>The nodes keep running when this object or its process ends, unless {@link #close} is called.
  *
  * <p>Threading: one thread.
@@ -41,9 +44,7 @@ public final class ClusterProcesses implements AutoCloseable {
 
     private static final int NO_NODE = 0;
     private static final String HOST = "127.0.0.1";
-    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    private static final int LOG_TAIL_LINES = 15;
 
     private final Path folder;
     private final long clusterId;
@@ -51,6 +52,7 @@ public final class ClusterProcesses implements AutoCloseable {
     private final int joiningId;
     private final MonitoringPorts monitoringPorts;
     private final List<NodeProcess> nodes;
+    private final @Nullable JoinedNode joined;
 
     private ClusterProcesses(
             final Path folder,
@@ -68,7 +70,20 @@ public final class ClusterProcesses implements AutoCloseable {
                 .map(member -> new NodeProcess(
                         member, monitoringPorts.of(member.nodeId()), nodeFolder(folder, member.nodeId())))
                 .toList();
+        joined = null;
         ClusterTls.useFor(folder);
+    }
+
+    private ClusterProcesses(final JoinedNode node) {
+        final NodeConfig config = node.config();
+        folder = node.folder();
+        clusterId = config.clusterId();
+        firstMembers = "";
+        joiningId = NO_NODE;
+        monitoringPorts = MonitoringPorts.NONE;
+        nodes = List.of(new NodeProcess(config.self(), 0, nodeFolder(folder, node.nodeId())));
+        joined = node;
+        ClusterTls.useForJoined(config.tls());
     }
 
     /**
@@ -127,7 +142,7 @@ public final class ClusterProcesses implements AutoCloseable {
     public static Optional<ClusterProcesses> find(final Path folder) {
         final Path file = folder.resolve("cluster.properties");
         if (!Files.exists(file)) {
-            return Optional.empty();
+            return JoinedNode.find(folder).map(ClusterProcesses::new);
         }
         try {
             final Properties properties = PropertyFiles.load(file);
@@ -224,7 +239,22 @@ public final class ClusterProcesses implements AutoCloseable {
 
     /** Returns the client addresses of all nodes: {@code host:port,host:port}. */
     public String clientAddresses() {
-        return nodes.stream().map(node -> node.member().clientAddress()).collect(Collectors.joining(","));
+        return joined != null
+                ? joined.clientAddresses()
+                : members().stream().map(Member::clientAddress).collect(Collectors.joining(","));
+    }
+
+    /** @throws ClusterException when the other nodes of the cluster are elsewhere */
+    void checkWhole() {
+        if (joined != null) {
+            throw new ClusterException("this folder contains only one node of a cluster: dir=" + folder
+                    + "; change its settings in " + joined.settingsFile() + ", and add nodes with: cluster join");
+        }
+    }
+
+    /** Returns whether the folder contains only one node of a cluster whose other nodes are elsewhere. */
+    boolean isJoined() {
+        return joined != null;
     }
 
     /**
@@ -247,6 +277,10 @@ public final class ClusterProcesses implements AutoCloseable {
 
     /** Checks the settings of a node, and writes the paths in them anew, because the folder may have been moved or copied. */
     private void rewriteSettings(final NodeProcess node) {
+        if (joined != null) {
+            // Its settings may change its address, so they were taken over before this object was created.
+            return;
+        }
         try {
             configure(node, node.profile());
         } catch (final IOException e) {
@@ -265,34 +299,12 @@ public final class ClusterProcesses implements AutoCloseable {
         final List<NodeProcess> awaited = nodes.stream()
                 .filter(node -> node.isRunning() && !isJoining(node))
                 .toList();
-        if (awaited.isEmpty()) {
-            // Java ends at once if it does not accept its flags.
-            throw new ClusterException(withLogTail("no node is running", nodes.get(0)));
-        }
-        final long deadlineNs = System.nanoTime() + timeout.toNanos();
-        while (true) {
-            awaited.forEach(ClusterProcesses::checkRuns);
-            final int leaderId = commonLeader(awaited);
-            if (leaderId != 0) {
-                return leaderId;
-            }
-            if (System.nanoTime() - deadlineNs >= 0) {
-                throw new ClusterException(withLogTail(
-                        "no leader within " + timeout.toMillis() + " ms: nodes running=" + awaited.size() + " of "
-                                + nodes.size(),
-                        awaited.get(0)));
-            }
-            NodeProcess.pause();
-        }
+        return answers().awaitLeader(awaited, nodes, timeout);
     }
 
     /** Returns the status of a node; empty if the node does not answer. */
     public Optional<StatusReport> status(final NodeProcess node) {
-        try {
-            return Optional.of(StatusProbe.ask(node.member().clientAddress(), clusterId, PROBE_TIMEOUT));
-        } catch (final ClientException e) {
-            return Optional.empty();
-        }
+        return answers().status(node);
     }
 
     /**
@@ -301,17 +313,7 @@ public final class ClusterProcesses implements AutoCloseable {
      * @throws ClusterException on timeout, or when the node stops; the message includes the last lines of its log
      */
     public void awaitAnswer(final NodeProcess node, final Duration timeout) {
-        final long deadlineNs = System.nanoTime() + timeout.toNanos();
-        while (status(node).isEmpty()) {
-            checkRuns(node);
-            if (System.nanoTime() - deadlineNs >= 0) {
-                throw new ClusterException(withLogTail(
-                        "no answer within " + timeout.toMillis() + " ms: node="
-                                + node.member().nodeId(),
-                        node));
-            }
-            NodeProcess.pause();
-        }
+        answers().await(node, timeout);
     }
 
     /** Stops a node if it is running, starts it, and waits until it answers. */
@@ -319,7 +321,7 @@ public final class ClusterProcesses implements AutoCloseable {
         // Before the node is stopped, because it could not start again with invalid settings.
         rewriteSettings(node);
         stop(List.of(node));
-        node.start();
+        node.start(isJoining(node));
         awaitAnswer(node, timeout);
     }
 
@@ -347,29 +349,8 @@ public final class ClusterProcesses implements AutoCloseable {
         nodes.forEach(NodeProcess::kill);
     }
 
-    private static void checkRuns(final NodeProcess node) {
-        if (!node.isRunning()) {
-            throw new ClusterException(
-                    withLogTail("a node stopped: node=" + node.member().nodeId(), node));
-        }
-    }
-
-    private int commonLeader(final List<NodeProcess> awaited) {
-        int leaderId = 0;
-        boolean leads = false;
-        for (final NodeProcess node : awaited) {
-            final Optional<StatusReport> answer = status(node);
-            if (answer.isEmpty() || answer.get().leaderId() == 0) {
-                return 0;
-            }
-            final StatusReport report = answer.get();
-            if (leaderId != 0 && leaderId != report.leaderId()) {
-                return 0;
-            }
-            leaderId = report.leaderId();
-            leads |= report.role() == NodeRole.LEADER && report.appliedIndex() > 0;
-        }
-        return leads ? leaderId : 0;
+    private NodeAnswers answers() {
+        return new NodeAnswers(clusterId);
     }
 
     private void checkReplaceable(final int size) {
@@ -433,6 +414,7 @@ public final class ClusterProcesses implements AutoCloseable {
             final List<Member> members,
             final MonitoringPorts ports,
             final NodeProfile profile) {
+        checkWhole();
         return new ClusterProcesses(folder, clusterId, firstMembers, newJoiningId, members, ports.with(members))
                 .write(profile);
     }
@@ -471,22 +453,14 @@ public final class ClusterProcesses implements AutoCloseable {
         settings.setProperty("node.id", Integer.toString(node.member().nodeId()));
         settings.setProperty("members", membersText());
         settings.setProperty("first.members", firstMembers);
-        final NodeConfig config = NodeConfig.builder()
-                .properties(settings)
-                .dataDirectory(node.dataDirectory())
-                .build();
-        // Without the defaults: an older release, which may not know all settings, can start with this file, too.
-        settings.setProperty("data.dir", config.toProperties().getProperty("data.dir"));
+        settings.setProperty("data.dir", NodeConfig.settingOf(node.dataDirectory()));
+        // This only checks. The file gets no defaults, so an older release can start with it, too.
+        NodeConfig.fromProperties(settings);
         settings.putAll(ClusterEtcd.ofNode(folder, members(), node.member().nodeId()));
         node.configure(settings, profile.jvmArguments());
     }
 
     private String membersText() {
         return members().stream().map(Member::toString).collect(Collectors.joining(","));
-    }
-
-    private static String withLogTail(final String message, final NodeProcess node) {
-        return message + ", log=" + node.logFile() + System.lineSeparator() + "    "
-                + String.join(System.lineSeparator() + "    ", node.logTail(LOG_TAIL_LINES));
     }
 }

@@ -64,6 +64,7 @@ public final class ClusterProgram {
         final StoreClients clients = new StoreClients(command::members, command.user);
         return CommandLines.of(
                 command,
+                new JoinCommand(command::folder, command.user, START_TIMEOUT, out),
                 new TopCommand(command::cluster, out),
                 new KeyCommands.Get(clients, out),
                 new KeyCommands.Put(clients, out),
@@ -115,6 +116,17 @@ public final class ClusterProgram {
         if (size != null) {
             ClusterProcesses.checkSize(size);
         }
+        if (JoinedNode.find(folder()).isPresent()) {
+            final ClusterProcesses joined = cluster();
+            if (size != null || wantedPort != null || profileName != null || tls || etcd) {
+                joined.checkWhole();
+            }
+            final NodeProcess node = joined.nodes().get(0);
+            if (node.isRunning()) {
+                throw new ClusterException("the node is already running: node=" + node.member().nodeId() + ", pid=" + node.pid());
+            }
+            return restart(node.member().nodeId());
+        }
         final @Nullable NodeProfile profile =
                 profileName == null ? null : NodeProfile.load(home().resolve("profiles"), profileName);
         new ClusterStart(folder(), START_TIMEOUT, out).start(size, wantedPort, profile, tls, etcd);
@@ -126,7 +138,7 @@ public final class ClusterProgram {
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
                     final @Nullable String addresses) {
         final StatusTable table = new StatusTable();
-        if (addresses != null) {
+        if (addresses != null || cluster().isJoined()) {
             members(addresses).addTo(table);
         } else {
             final ClusterProcesses cluster = cluster();
@@ -152,13 +164,15 @@ public final class ClusterProgram {
 
     @Command(description = "Start a node again. A running node is stopped first.")
     int restart(@Parameters(paramLabel = "I", description = "The node.") final int nodeId) {
-        final ClusterProcesses cluster = cluster();
-        final NodeProcess node = cluster.node(nodeId);
+        cluster().node(nodeId);
         final ClusterLock lock = ClusterLock.take(folder());
         try (lock) {
+            JoinedNode.find(folder()).ifPresent(JoinedNode::takeOverSettings);
+            final ClusterProcesses cluster = cluster();
+            final NodeProcess node = cluster.node(nodeId);
             cluster.restart(node, START_TIMEOUT);
+            out.println("node " + nodeId + " is running: pid=" + node.pid());
         }
-        out.println("node " + nodeId + " is running: pid=" + node.pid());
         return CommandLine.ExitCode.OK;
     }
 
@@ -172,8 +186,8 @@ public final class ClusterProgram {
     }
 
     @Command(
-            description = "Add a node. It becomes a voter when it has caught up. On this machine, the other nodes are "
-                    + "restarted one at a time, to learn its address. After an interruption, run this command again.")
+            description = "Add a node. It becomes a voter when it has caught up. After an interruption, run this"
+                    + " command again. To start a new node on another machine, use join there.")
     int add(
             @Parameters(
                             arity = "0..1",
@@ -206,12 +220,14 @@ public final class ClusterProgram {
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
                     final @Nullable String addresses) {
         members(addresses, nodeId).remove(nodeId);
-        if (addresses == null) {
+        if (addresses == null && cluster().nodes().stream().anyMatch(node -> node.member().nodeId() == nodeId)) {
             final ClusterLock lock = ClusterLock.take(folder());
             try (lock) {
                 final ClusterProcesses cluster = cluster();
                 cluster.stop(List.of(cluster.node(nodeId)));
-                cluster.without(nodeId);
+                if (!cluster.isJoined()) {
+                    cluster.without(nodeId);
+                }
             }
             out.println("node " + nodeId + " stopped");
         }
@@ -263,7 +279,7 @@ public final class ClusterProgram {
 
     private ClusterProcesses runningCluster() {
         final ClusterProcesses cluster = cluster();
-        if (!cluster.isRunning()) {
+        if (!cluster.isJoined() && !cluster.isRunning()) {
             throw new ClusterException("no node is running: dir=" + folder() + "; start them with: cluster start");
         }
         return cluster;
@@ -280,7 +296,7 @@ public final class ClusterProgram {
 
     /** @param addresses null for the cluster on this machine, which must contain the node */
     private ClusterMembers members(final @Nullable String addresses, final int nodeId) {
-        if (addresses == null) {
+        if (addresses == null && !cluster().isJoined()) {
             runningCluster().node(nodeId);
         }
         return members(addresses);

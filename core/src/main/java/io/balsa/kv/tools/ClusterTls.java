@@ -88,6 +88,14 @@ final class ClusterTls {
                         : TlsConfig.OFF);
     }
 
+    /** Prepares this process for requests to the cluster of a node. It uses the node's certificate, unless the environment names another. */
+    static void useForJoined(final TlsConfig ofNode) {
+        final String file = System.getenv(VARIABLE);
+        if (file == null || file.isBlank()) {
+            use(ofNode);
+        }
+    }
+
     private static boolean exists(final Path clusterFolder) {
         return Files.isDirectory(clusterFolder.resolve(FOLDER));
     }

@@ -44,6 +44,7 @@ public final class NodeProcess {
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
     private static final long POLL_MS = 20;
     private static final String JAR = "balsa.jar";
+    private static final String JVM_ARGUMENTS = "jvm.args";
     /** Start of the files that users may edit. */
     private static final String ADVICE = """
         # The cluster command writes this file at each start. It keeps your settings, but not your comments.
@@ -114,6 +115,11 @@ public final class NodeProcess {
      * @throws ClusterException when the process is already running or cannot be started
      */
     public void start() {
+        start(false);
+    }
+
+    /** @param isNew whether the node announces its address, because the running nodes do not know it */
+    void start(final boolean isNew) {
         if (isRunning()) {
             throw new ClusterException("the node is already running: node=" + member.nodeId() + ", pid=" + pid());
         }
@@ -122,7 +128,7 @@ public final class NodeProcess {
             Files.writeString(logFile(), "", UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             logLengthBeforeStart = Files.size(logFile());
             final String classPath = classPath();
-            final Process process = new ProcessBuilder(command(classPath))
+            final Process process = new ProcessBuilder(command(classPath, isNew))
                     .directory(classPath.equals(JAR) ? folder.toFile() : null)
                     .redirectErrorStream(true)
                     .redirectInput(new File("/dev/null"))
@@ -208,9 +214,16 @@ public final class NodeProcess {
 
     /** Writes the settings and JVM flags for the next start. */
     void configure(final Properties settings, final List<String> jvmArguments) throws IOException {
-        Files.createDirectories(folder);
-        PropertyFiles.store(settingsFile(), ADVICE, settings);
-        Files.writeString(jvmArgumentsFile(), ADVICE + String.join("\n", jvmArguments) + "\n", UTF_8);
+        configure(folder, ADVICE, settings, jvmArguments);
+    }
+
+    /** @param advice comments for the start of the files */
+    static void configure(
+            final Path nodeFolder, final String advice, final Properties settings, final List<String> jvmArguments)
+            throws IOException {
+        Files.createDirectories(nodeFolder);
+        PropertyFiles.store(settingsFile(nodeFolder), advice, settings);
+        Files.writeString(nodeFolder.resolve(JVM_ARGUMENTS), advice + String.join("\n", jvmArguments) + "\n", UTF_8);
     }
 
     /** Returns the profile of the node: its settings without identity and addresses, and its JVM flags. */
@@ -220,7 +233,7 @@ public final class NodeProcess {
         return new NodeProfile(NodeProfile.readJvmArguments(jvmArgumentsFile()), settings);
     }
 
-    private List<String> command(final String classPath) throws IOException {
+    private List<String> command(final String classPath, final boolean isNew) throws IOException {
         final List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", DETACHED, "sh"));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED"));
@@ -234,6 +247,10 @@ public final class NodeProcess {
             // This is not in the file, so that an older release, which does not know the setting, can start with it.
             command.add("--set");
             command.add(NodeSetting.MONITORING_PORT.key() + "=" + monitoringPort);
+        }
+        if (isNew) {
+            command.add("--set");
+            command.add("advertise=" + member.address());
         }
         return command;
     }
@@ -281,11 +298,15 @@ public final class NodeProcess {
     }
 
     private Path settingsFile() {
-        return folder.resolve("node.properties");
+        return settingsFile(folder);
+    }
+
+    static Path settingsFile(final Path nodeFolder) {
+        return nodeFolder.resolve("node.properties");
     }
 
     private Path jvmArgumentsFile() {
-        return folder.resolve("jvm.args");
+        return folder.resolve(JVM_ARGUMENTS);
     }
 
     private Path processFile() {

@@ -31,7 +31,7 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
 
     /** Settings that differ between nodes or clusters, and so cannot be part of a profile. */
     static final List<String> OWN_KEYS = Stream.concat(
-                    Stream.of("cluster.id", "node.id", "members", "first.members", "data.dir"),
+                    Stream.of("cluster.id", "node.id", "members", "first.members", "advertise", "bind", "data.dir"),
                     Stream.concat(TlsConfig.KEYS.stream(), ClusterEtcd.KEYS.stream()))
             .toList();
 

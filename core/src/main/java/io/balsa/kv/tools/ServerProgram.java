@@ -186,20 +186,34 @@ public final class ServerProgram implements Callable<Integer> {
     }
 
     private Properties properties() {
-        final Properties properties = new Properties();
-        if (config != null) {
-            try {
-                properties.putAll(SettingsFile.read(config));
-            } catch (final IOException e) {
-                throw new IllegalArgumentException("the settings cannot be read: file=" + config + ", cause=" + e, e);
-            }
-        }
+        final Properties properties = config == null ? new Properties() : read(config);
         put(properties, "node.id", nodeId);
         put(properties, "cluster.id", clusterId);
         put(properties, "members", members);
         put(properties, "data.dir", dataDirectory);
         properties.putAll(settings);
         return properties;
+    }
+
+    /** @throws IllegalArgumentException when the file cannot be read */
+    static Properties read(final Path file) {
+        try {
+            return SettingsFile.read(file);
+        } catch (final IOException e) {
+            throw new IllegalArgumentException("the settings cannot be read: file=" + file + ", cause=" + e, e);
+        }
+    }
+
+    /**
+     * Returns the settings that this program would give its node, without those of the gateways.
+     *
+     * @throws IllegalArgumentException when it would reject them
+     */
+    static NodeConfig configOf(final Properties settings) {
+        final Properties copy = new Properties();
+        copy.putAll(settings);
+        KvGateways.of(copy).close();
+        return nodeConfig(copy);
     }
 
     private static NodeConfig nodeConfig(final Properties properties) {
@@ -227,6 +241,8 @@ public final class ServerProgram implements Callable<Integer> {
     private static String[] settingsHelp() {
         final List<String> lines = new ArrayList<>(List.of(
                 "  first.members=IDS                 ids of the first members, as in 1,2,3; default: all",
+                "  advertise=HOST[:PEER_PORT:CLIENT_PORT]    address to announce, for a node that joins or has moved",
+                "  bind=HOST[:PEER_PORT:CLIENT_PORT]         address to listen on, if others connect to another one",
                 "  sync.policy=EVERY_BATCH           sync each batch before acknowledging it; or NEVER",
                 "  threading.mode=SHARED             threads of the node; or SHARED_INLINE_SYNC",
                 "  tls.mode=OFF                      encrypt connections: OFF, OPTIONAL or REQUIRED",

@@ -77,14 +77,21 @@ final class TopCommand implements Callable<Integer> {
 
     private List<WatchedNode> nodes() {
         if (addresses != null) {
-            return Stream.of(addresses.split(",", -1))
-                    .map(address -> new WatchedNode(0, address, 0))
-                    .toList();
+            return nodesAt(addresses, 0);
         }
         final ClusterProcesses cluster = localCluster.get();
+        if (cluster.isJoined()) {
+            return nodesAt(cluster.clientAddresses(), cluster.clusterId());
+        }
         return cluster.nodes().stream()
                 .map(NodeProcess::member)
                 .map(member -> new WatchedNode(member.nodeId(), member.clientAddress(), cluster.clusterId()))
+                .toList();
+    }
+
+    private static List<WatchedNode> nodesAt(final String given, final long clusterId) {
+        return ClusterSurvey.of(List.of(given.split(",", -1)), clusterId, PROBE_TIMEOUT).nodes().stream()
+                .map(node -> new WatchedNode(node.nodeId(), node.address(), clusterId))
                 .toList();
     }
 

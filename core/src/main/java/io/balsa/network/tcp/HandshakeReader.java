@@ -7,6 +7,7 @@ import io.balsa.network.PeerMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
+import java.util.function.IntPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -28,14 +29,18 @@ final class HandshakeReader {
         MALFORMED
     }
 
-    private final int minLength;
+    private final IntPredicate isPossibleLength;
     private final ByteBuffer bytes;
     private final UnsafeBuffer buffer;
     private final FrameChecksum checksum = new FrameChecksum();
 
-    /** Creates a reader for messages with a minimum and a maximum length in bytes. */
-    HandshakeReader(final int minLength, final int maxLength) {
-        this.minLength = minLength;
+    /**
+     * Creates a reader.
+     *
+     * @param isPossibleLength returns whether a message can have a length up to the maximum, in bytes
+     */
+    HandshakeReader(final IntPredicate isPossibleLength, final int maxLength) {
+        this.isPossibleLength = isPossibleLength;
         bytes = ByteBuffer.allocateDirect(maxLength);
         buffer = new UnsafeBuffer(bytes);
     }
@@ -59,7 +64,7 @@ final class HandshakeReader {
                 return Progress.INCOMPLETE;
             }
             final int length = WireFrame.length(buffer, 0);
-            if (length < minLength || length > bytes.capacity()) {
+            if (!isPossibleLength.test(length) || length > bytes.capacity()) {
                 return Progress.MALFORMED;
             }
             if (bytes.hasRemaining()) {

@@ -115,7 +115,8 @@ class LocalClusterTest {
         printed("put city Lisbon");
 
         assertThat(printed("add"))
-                .contains("node 2 is a learner: voters=(1) learners=(2)", "node 2 votes: voters=(1 2)");
+                .contains("node 2 is a learner", "node 2 votes: voters=(1 2)")
+                .doesNotContain("node 1 started");
         assertThat(printed("lead 1")).contains("node 1 leads");
         assertThat(printed("remove 1")).contains("node 1 is not a member any more: voters=(2)", "node 1 stopped");
         assertThat(cluster("remove 2")).isEqualTo(1);
@@ -124,6 +125,53 @@ class LocalClusterTest {
         printed("stop");
         assertThat(printed("start")).contains("node 2 leads").doesNotContain("node 1");
         assertThat(printed("get city")).isEqualTo("Lisbon" + System.lineSeparator());
+    }
+
+    @Thorough
+    @Test
+    void shouldRestartTheNodesForANewOneWhenTheyUseAnOlderProtocol() {
+        final NodeProfile older = profile();
+        final Properties settings = older.nodeProperties();
+        settings.setProperty("peer.version", "2");
+        ClusterProcesses.create(folder, 1, firstPort, new NodeProfile(older.jvmArguments(), settings));
+        printed("start");
+
+        assertThat(printed("add"))
+                .contains("node 1 started", "node 2 is a learner: voters=(1) learners=(2)", "node 2 votes: voters=(1 2)");
+    }
+
+    @Test
+    void shouldJoinFromAnotherFolderAndMoveToOtherPorts() throws IOException {
+        startOne("");
+        printed("put city Lisbon");
+        final String seed = ClusterProcesses.find(folder).orElseThrow().clientAddresses();
+        final Path other = folder.resolve("other");
+        final String there = " --dir " + other;
+        final String join = "join --seed " + seed + " --set segment.bytes=1m" + there + " --advertise 127.0.0.1:";
+        final String before = Ports.free() + ":" + Ports.free();
+        final int newClientPort = Ports.free();
+        assertThat(cluster(join + Ports.free() + ":" + seed.substring(seed.indexOf(':') + 1))).isEqualTo(1);
+        assertThat(errors.toString()).contains("the new node could not listen");
+        assertThat(cluster(join + before + " --set segmnt.bytes=1m")).isEqualTo(2);
+        try {
+            assertThat(printed(join + before)).contains("node 2 is a learner", "node 2 votes: voters=(1 2)");
+            assertThat(printed(join + before)).as("repeated").contains("node 2 votes: voters=(1 2)");
+            final Path settings = other.resolve("node-2/node.properties");
+            Files.writeString(settings, "advertise=127.0.0.1:" + Ports.free() + ":" + newClientPort + "\n", StandardOpenOption.APPEND);
+            printed("restart 2" + there);
+
+            assertThat(printed("lead 2 --at " + seed)).contains("node 2 leads");
+            assertThat(printed("status --at " + seed)).contains("127.0.0.1:" + newClientPort).doesNotContain("down");
+            assertThat(printed("remove 1" + there)).contains("voters=(2)").doesNotContain("stopped");
+            assertThat(printed("get city" + there)).isEqualTo("Lisbon" + System.lineSeparator());
+            assertThat(cluster("add" + there)).isEqualTo(1);
+            assertThat(errors.toString()).contains("this folder contains only one node");
+            Files.writeString(settings, "segmnt.bytes=1m\n", StandardOpenOption.APPEND);
+            assertThat(printed("stop" + there)).contains("node 2 stopped");
+            assertThat(cluster("start" + there)).isEqualTo(2);
+        } finally {
+            ClusterProcesses.find(other).ifPresent(ClusterProcesses::close);
+        }
     }
 
     /** The copy has the same cluster id, ports and process ids, so a command could change or stop the other cluster. */

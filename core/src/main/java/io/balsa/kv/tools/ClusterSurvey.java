@@ -1,0 +1,97 @@
+package io.balsa.kv.tools;
+
+import io.balsa.client.ClientException;
+import io.balsa.client.StatusProbe;
+import io.balsa.client.StatusReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The status of the nodes at some addresses, and of all further members that they name.
+ *
+ * <p>Threading: one owner; {@link #of} blocks.
+ */
+final class ClusterSurvey {
+    /**
+     * A node that was asked.
+     *
+     * @param nodeId 0 if unknown
+     * @param report null if the node does not answer
+     */
+    record Node(int nodeId, String address, @Nullable StatusReport report) {}
+
+    private final Duration timeout;
+    private final List<Node> nodes = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
+    /** The answering node with the newest state. Its members are the most recent ones. */
+    private @Nullable StatusReport newest;
+
+    private Map<Integer, String> otherMembers = Map.of();
+
+    private ClusterSurvey(final Duration timeout) {
+        this.timeout = timeout;
+    }
+
+    /**
+     * Asks the nodes one after the other.
+     *
+     * @param clusterId required cluster id, 0 for any
+     * @param timeout for each node
+     */
+    static ClusterSurvey of(final List<String> addresses, final long clusterId, final Duration timeout) {
+        final ClusterSurvey survey = new ClusterSurvey(timeout);
+        addresses.stream().distinct().forEach(address -> survey.ask(0, address, clusterId));
+        final StatusReport newest = survey.newest;
+        if (newest != null) {
+            survey.otherMembers.forEach((nodeId, address) -> survey.add(nodeId, address, newest.clusterId()));
+        }
+        return survey;
+    }
+
+    /** Returns the nodes at the given addresses in their order, and then the further members. */
+    List<Node> nodes() {
+        return nodes;
+    }
+
+    /** Returns the reports of the nodes that answer. */
+    List<StatusReport> reports() {
+        return nodes.stream().map(Node::report).filter(Objects::nonNull).toList();
+    }
+
+    /** Returns the reasons why other nodes do not answer. */
+    List<String> problems() {
+        return problems;
+    }
+
+    /** Returns whether the node with the newest state names another node as a member. */
+    boolean isOtherMember(final int nodeId) {
+        return otherMembers.containsKey(nodeId);
+    }
+
+    private void add(final int nodeId, final String address, final long clusterId) {
+        final Node silent = new Node(0, address, null);
+        if (nodes.contains(silent)) {
+            nodes.set(nodes.indexOf(silent), new Node(nodeId, address, null));
+        } else if (nodes.stream().noneMatch(node -> node.nodeId() == nodeId)) {
+            ask(nodeId, address, clusterId);
+        }
+    }
+
+    private void ask(final int expectedId, final String address, final long clusterId) {
+        try (StatusProbe probe = StatusProbe.of(address, clusterId)) {
+            final StatusReport report = probe.ask(timeout);
+            nodes.add(new Node(report.nodeId(), address, report));
+            if (expectedId == 0 && (newest == null || report.appliedIndex() > newest.appliedIndex())) {
+                newest = report;
+                otherMembers = probe.otherMembers();
+            }
+        } catch (final ClientException e) {
+            nodes.add(new Node(expectedId, address, null));
+            problems.add(e.getMessage());
+        }
+    }
+}

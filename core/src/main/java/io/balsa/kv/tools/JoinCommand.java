@@ -1,0 +1,234 @@
+package io.balsa.kv.tools;
+
+import io.balsa.client.ClientException;
+import io.balsa.client.StatusProbe;
+import io.balsa.client.StatusReport;
+import io.balsa.network.FreePorts;
+import io.balsa.network.OwnHost;
+import io.balsa.node.Member;
+import io.balsa.node.NodeConfig;
+import io.balsa.tls.TlsConfig;
+import io.balsa.tls.TlsMode;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine;
+
+/** Starts a new node on this machine, and makes it a voter of a cluster that runs elsewhere. */
+@Command(
+        name = "join",
+        sortOptions = false,
+        description = "Start a new node here, and add it to a running cluster. The other nodes need no change. After an"
+                + " interruption, run this command again.")
+final class JoinCommand implements Callable<Integer> {
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+    /** Settings that a file of another member may contain, and that are not valid for the new node. */
+    private static final List<String> OTHERS_KEYS = List.of("node.id", "members", "first.members", "data.dir");
+
+    private final Supplier<Path> folder;
+    private final UserOption user;
+    private final Duration startTimeout;
+    private final PrintStream out;
+
+    @Option(
+            names = "--seed",
+            required = true,
+            paramLabel = "ADDRESSES",
+            description = "Client address of any member, as HOST:PORT; more are separated by commas.")
+    private String seeds = "";
+
+    @Option(
+            names = "--advertise",
+            paramLabel = "ADDRESS",
+            description = "Address at which others reach the new node, as HOST or HOST:PEER_PORT:CLIENT_PORT; default:"
+                    + " the address from which this machine reaches the members, with free ports from "
+                    + ClusterStart.DEFAULT_FIRST_PORT + " on.")
+    private @Nullable String advertise;
+
+    @Option(
+            names = "--node-id",
+            paramLabel = "ID",
+            description = "Id of the new node; default: an unused one. With TLS, the id in its certificate.")
+    private int nodeId;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Further settings of the new node, such as those for TLS. Its members and data.dir are ignored.")
+    private @Nullable Path config;
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Any other setting; repeat the option for more.")
+    private Map<String, String> further = new LinkedHashMap<>();
+
+    /** What a member says about its cluster. */
+    private record Seed(String address, long clusterId, Collection<String> otherMembers) {}
+
+    JoinCommand(
+            final Supplier<Path> folder, final UserOption user, final Duration startTimeout, final PrintStream out) {
+        this.folder = folder;
+        this.user = user;
+        this.startTimeout = startTimeout;
+        this.out = out;
+    }
+
+    @Override
+    public Integer call() {
+        final boolean isNew;
+        final ClusterProcesses cluster;
+        final ClusterLock lock = ClusterLock.take(folder.get());
+        try (lock) {
+            isNew = JoinedNode.find(folder.get()).isEmpty();
+            cluster = start(JoinedNode.find(folder.get()).orElseGet(this::create));
+        }
+        final Member self = cluster.nodes().get(0).member();
+        final ClusterMembers members =
+                new ClusterMembers(seeds + "," + self.clientAddress(), cluster.clusterId(), user, out);
+        if (isNew) {
+            members.promote(self.nodeId(), self.clientAddress());
+        } else {
+            // The node may have been removed since the last call.
+            members.add(self.nodeId());
+        }
+        return CommandLine.ExitCode.OK;
+    }
+
+    private ClusterProcesses start(final JoinedNode joined) {
+        if (!ClusterProgram.findCluster(folder.get()).node(joined.nodeId()).isRunning()) {
+            joined.takeOverSettings();
+        }
+        final ClusterProcesses cluster = ClusterProgram.findCluster(folder.get());
+        final NodeProcess node = cluster.node(joined.nodeId());
+        cluster.start();
+        cluster.awaitAnswer(node, startTimeout);
+        out.println("node " + joined.nodeId() + " is running: clients=" + node.member().clientAddress() + ", pid="
+                + node.pid() + ", settings=" + joined.settingsFile());
+        return cluster;
+    }
+
+    /** Checks as much as possible before the cluster is changed. Otherwise, it would keep a learner that never runs. */
+    private JoinedNode create() {
+        if (ClusterProcesses.find(folder.get()).isPresent()) {
+            throw new ClusterException("this folder contains a cluster already: dir=" + folder.get()
+                    + "; add a node to it with: cluster add, or use another folder with --dir");
+        }
+        final Properties settings = givenSettings();
+        final TlsConfig tls = TlsConfig.ofProperties(settings);
+        if (tls.mode() != TlsMode.OFF && nodeId == 0) {
+            throw new IllegalArgumentException("a node with TLS needs the id that its certificate names; add --node-id");
+        }
+        ClusterTls.useForJoined(tls);
+        final Seed seed = askSeeds(Long.parseLong(settings.getProperty("cluster.id", "0")));
+        settings.setProperty("advertise", address(settings.getProperty("advertise"), seed));
+        check(settings, seed);
+        settings.putAll(new ClusterMembers(seeds, seed.clusterId(), user, out).join(nodeId));
+        try {
+            return JoinedNode.create(folder.get(), settings, NodeProfile.ofDefaults().jvmArguments());
+        } catch (final IOException e) {
+            throw new ClusterException(
+                    "the folder cannot be written: dir=" + folder.get() + ", cause=" + e
+                            + "; repeat the command with another --dir and with --node-id "
+                            + settings.getProperty("node.id"),
+                    e);
+        }
+    }
+
+    private Properties givenSettings() {
+        final Properties settings = config == null ? new Properties() : ServerProgram.read(config);
+        OTHERS_KEYS.forEach(settings::remove);
+        for (final String key : further.keySet()) {
+            if (OTHERS_KEYS.contains(key)) {
+                throw new IllegalArgumentException("the cluster or the folder decides this setting: --set " + key
+                        + "; use --node-id for the id, and --dir for the place of the data");
+            }
+        }
+        settings.putAll(further);
+        if (advertise != null) {
+            settings.setProperty("advertise", advertise);
+        }
+        // The node may start in another working directory.
+        for (final String key : settings.stringPropertyNames()) {
+            if (key.matches("(etcd\\.)?tls\\.(certificate|key|authorities)")) {
+                settings.setProperty(key, Path.of(settings.getProperty(key)).toAbsolutePath().toString());
+            }
+        }
+        return settings;
+    }
+
+    private Seed askSeeds(final long clusterId) {
+        final List<String> problems = new ArrayList<>();
+        for (final String address : seeds.split(",", -1)) {
+            try (StatusProbe probe = StatusProbe.of(address, clusterId)) {
+                final StatusReport report = probe.ask(PROBE_TIMEOUT);
+                return new Seed(address, report.clusterId(), probe.otherMembers().values());
+            } catch (final ClientException e) {
+                problems.add(e.getMessage());
+            }
+        }
+        throw new ClusterException("no seed answers: " + String.join(", ", problems)
+                + "; give the client port of a running member, and the settings for TLS if the cluster uses it");
+    }
+
+    /** Returns the setting {@code advertise}, with free ports if the operator has given none. */
+    private static String address(final @Nullable String given, final Seed seed) {
+        if (given != null && given.matches(".*[^:]:\\d+(:\\d+)?")) {
+            return given;
+        }
+        final String host = given != null ? given : ownHost(seed);
+        // A member on this machine may be stopped at the moment.
+        final int firstPort = seed.otherMembers().stream()
+                .filter(member -> member.startsWith(host + ":"))
+                .mapToInt(member -> Integer.parseInt(member.substring(member.lastIndexOf(':') + 1)) + 1)
+                .reduce(ClusterStart.DEFAULT_FIRST_PORT, Math::max);
+        final List<Integer> ports = FreePorts.find(firstPort, 2);
+        return host + ":" + ports.get(0) + ":" + ports.get(1);
+    }
+
+    /** The seed may be a tunnel or a port on this machine. The addresses of the other members are those that the cluster uses. */
+    private static String ownHost(final Seed seed) {
+        final String other = seed.otherMembers().stream().findFirst().orElse(seed.address());
+        try {
+            return OwnHost.towards(other);
+        } catch (final IOException e) {
+            throw new ClusterException(
+                    "this machine cannot reach a member: address=" + other + ", cause=" + e
+                            + "; correct the network, or name the address of this machine with --advertise",
+                    e);
+        }
+    }
+
+    /** Checks the settings with preliminary ids, and that the node can open its ports. */
+    private void check(final Properties settings, final Seed seed) {
+        final Properties trial = new Properties();
+        trial.putAll(settings);
+        trial.setProperty("cluster.id", Long.toString(seed.clusterId()));
+        trial.setProperty("node.id", Integer.toString(nodeId == 0 ? 1 : nodeId));
+        trial.setProperty("first.members", "1");
+        trial.setProperty("data.dir", "data");
+        final NodeConfig node = ServerProgram.configOf(trial);
+        final String mismatch = node.tls().mismatch(node.clusterId(), node.nodeId());
+        if (mismatch != null) {
+            throw new IllegalArgumentException(mismatch);
+        }
+        try {
+            FreePorts.check(node.listening().host(), node.listening().peerPort());
+            FreePorts.check(node.listening().host(), node.listening().clientPort());
+        } catch (final IOException e) {
+            throw new ClusterException(
+                    "the new node could not listen: address=" + node.listening().address() + ", cause=" + e.getMessage()
+                            + "; use free ports and an address of this machine, or add --set bind=0.0.0.0",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.balsa.kv.tools;
+
+import io.balsa.client.ClientException;
+import io.balsa.client.StatusProbe;
+import io.balsa.client.StatusReport;
+import io.balsa.codec.sbe.client.NodeRole;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks the node processes of a cluster for their status, and waits for them. If that fails, the message of the {@link ClusterException}
+ * includes the last lines of a node's log.
+ */
+record NodeAnswers(long clusterId) {
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
+    private static final int LOG_TAIL_LINES = 15;
+
+    /** Returns the status of a node; empty if the node does not answer. */
+    Optional<StatusReport> status(final NodeProcess node) {
+        try {
+            return Optional.of(StatusProbe.ask(node.member().clientAddress(), clusterId, PROBE_TIMEOUT));
+        } catch (final ClientException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Waits until a node answers. */
+    void await(final NodeProcess node, final Duration timeout) {
+        final long deadlineNs = System.nanoTime() + timeout.toNanos();
+        while (status(node).isEmpty()) {
+            checkRuns(node);
+            if (System.nanoTime() - deadlineNs >= 0) {
+                throw new ClusterException(withLogTail(
+                        "no answer within " + timeout.toMillis() + " ms: node="
+                                + node.member().nodeId(),
+                        node));
+            }
+            NodeProcess.pause();
+        }
+    }
+
+    /**
+     * Waits until some nodes report the same leader, and that leader has applied an entry. Returns its id.
+     *
+     * @param nodes all nodes, for messages
+     */
+    int awaitLeader(final List<NodeProcess> awaited, final List<NodeProcess> nodes, final Duration timeout) {
+        if (awaited.isEmpty()) {
+            // Java ends at once if it does not accept its flags.
+            throw new ClusterException(withLogTail("no node is running", nodes.get(0)));
+        }
+        final long deadlineNs = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            awaited.forEach(NodeAnswers::checkRuns);
+            final int leaderId = commonLeader(awaited);
+            if (leaderId != 0) {
+                return leaderId;
+            }
+            if (System.nanoTime() - deadlineNs >= 0) {
+                throw new ClusterException(withLogTail(
+                        "no leader within " + timeout.toMillis() + " ms: nodes running=" + awaited.size() + " of "
+                                + nodes.size(),
+                        awaited.get(0)));
+            }
+            NodeProcess.pause();
+        }
+    }
+
+    private static void checkRuns(final NodeProcess node) {
+        if (!node.isRunning()) {
+            throw new ClusterException(
+                    withLogTail("a node stopped: node=" + node.member().nodeId(), node));
+        }
+    }
+
+    private int commonLeader(final List<NodeProcess> awaited) {
+        int leaderId = 0;
+        boolean leads = false;
+        for (final NodeProcess node : awaited) {
+            final Optional<StatusReport> answer = status(node);
+            if (answer.isEmpty() || answer.get().leaderId() == 0) {
+                return 0;
+            }
+            final StatusReport report = answer.get();
+            if (leaderId != 0 && leaderId != report.leaderId()) {
+                return 0;
+            }
+            leaderId = report.leaderId();
+            leads |= report.role() == NodeRole.LEADER && report.appliedIndex() > 0;
+        }
+        return leads ? leaderId : 0;
+    }
+
+    private static String withLogTail(final String message, final NodeProcess node) {
+        return message + ", log=" + node.logFile() + System.lineSeparator() + "    "
+                + String.join(System.lineSeparator() + "    ", node.logTail(LOG_TAIL_LINES));
+    }
+}

@@ -1,0 +1,105 @@
+package io.balsa.node;
+
+import io.balsa.disk.PathText;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the values of settings. A bad value causes an {@link IllegalArgumentException} that names the key. */
+final class SettingText {
+    /** Matches quotes, a home directory, a URL, a variable, and a comment after the value. */
+    private static final Pattern FOR_A_SHELL = Pattern.compile("^[\"'~]|^file:|\\$[{(A-Za-z]|^%\\w+%|\\s#");
+
+    private static final Pattern ID_LIST = Pattern.compile("\\s*\\d+\\s*(,\\s*\\d+\\s*)*");
+
+    private static final Pattern DIGITS = Pattern.compile("[+-]?\\d+");
+
+    private SettingText() {}
+
+    /** Returns the text that {@link #directory} reads as this directory. */
+    static String of(final Path directory) {
+        final String path = directory.toString();
+        return isForAShell(path) ? asItStands(path) : path;
+    }
+
+    private static boolean isForAShell(final String path) {
+        return !path.startsWith("./")
+                && !path.startsWith("/./")
+                && FOR_A_SHELL.matcher(path).find();
+    }
+
+    /** Returns the same path in a form that is not taken for a mistake. */
+    private static String asItStands(final String path) {
+        return (path.startsWith("/") ? "/." : "./") + path;
+    }
+
+    static String unquoted(final String value) {
+        final int last = value.length() - 1;
+        final boolean isQuoted =
+                last > 0 && value.charAt(0) == value.charAt(last) && "\"'".indexOf(value.charAt(0)) >= 0;
+        return isQuoted ? value.substring(1, last).trim() : value;
+    }
+
+    /**
+     * Reads the data directory. No shell processes the settings, so texts that only a shell would replace are rejected. Otherwise they
+     * would become names of directories.
+     */
+    static Path directory(final String key, final String value) {
+        if (value.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "setting is empty: " + key + "=; name a folder, . for the one where the process runs");
+        }
+        if (isForAShell(value)) {
+            throw new IllegalArgumentException("not a plain path: " + key + "=" + value
+                    + "; write all of it, without quotes, ~, file:, variables or a comment behind it, or "
+                    + asItStands(value) + " if earlier starts made a folder of that very name");
+        }
+        return PathText.parse(value);
+    }
+
+    static int[] ids(final String key, final String value) {
+        if (!ID_LIST.matcher(value).matches()) {
+            throw new IllegalArgumentException(
+                    "not a list of node ids: " + key + "=" + value + "; separate them with commas, as in 1,2,3");
+        }
+        return Stream.of(value.split(",", -1))
+                .mapToInt(id -> id(key, id.trim()))
+                .toArray();
+    }
+
+    static int id(final String key, final String value) {
+        final long number = number(key, value);
+        if (number != (int) number) {
+            throw outOfRange(key, value, Integer.MAX_VALUE);
+        }
+        return (int) number;
+    }
+
+    static long number(final String key, final String value) {
+        try {
+            return Long.parseLong(value);
+        } catch (final NumberFormatException e) {
+            if (DIGITS.matcher(value).matches()) {
+                throw outOfRange(key, value, Long.MAX_VALUE);
+            }
+            throw new IllegalArgumentException("setting is not a number: " + key + "=" + value
+                    + "; write digits alone, and a comment on a line of its own");
+        }
+    }
+
+    private static IllegalArgumentException outOfRange(final String key, final String value, final long most) {
+        return new IllegalArgumentException("setting out of range: " + key + "=" + value + "; take 1 to " + most);
+    }
+
+    static <E extends Enum<E>> E oneOf(final Class<E> type, final String key, final String value) {
+        for (final E constant : type.getEnumConstants()) {
+            if (constant.name().equals(value.toUpperCase(Locale.ROOT))) {
+                return constant;
+            }
+        }
+        throw new IllegalArgumentException("no such value: " + key + "=" + value + "; take one of "
+                + Arrays.toString(type.getEnumConstants()));
+    }
+}
