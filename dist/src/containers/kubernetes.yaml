@@ -94,6 +94,8 @@ spec:
             - --cluster-id=7
             - --node-id=$(NODE_ID)
             - --members=1=balsa-1.$(DOMAIN):7400:7401,2=balsa-2.$(DOMAIN):7400:7401,3=balsa-3.$(DOMAIN):7400:7401
+            # With this, further pods can join, and the list above stays as it is.
+            - --set=advertise=balsa-$(NODE_ID).$(DOMAIN):7400:7401
           env:
             - name: NODE_ID
               valueFrom:

@@ -64,6 +64,13 @@
  * this can happen even if all nodes run. If they then restart, the leader cannot confirm queries until there is space. After some seconds,
  * the nodes reject all queries except local ones ({@code StrandedReads}).
  *
+ * <h2>Addresses</h2>
+ *
+ * <p>The log decides which ids are members, and each node decides its own address. A node <em>announces</em> an address that the settings of
+ * the others may lack. The members pass on all announcements to each other ({@code AddressExchange}), keep the newest one of each node
+ * ({@code AddressBook}), and store them ({@code AddressFile}). A node without a connection <em>introduces</em> itself: it sends its announcement
+ * over a short connection of its own. {@code Newcomers} gives a new node its id.
+ *
  * <h2>Lost entries</h2>
  *
  * <p>A node may lose entries that it had acknowledged: its log was repaired, or its disk was emptied or replaced by an older state. The core

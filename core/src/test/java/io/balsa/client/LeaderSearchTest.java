@@ -23,6 +23,15 @@ class LeaderSearchTest {
     }
 
     @Test
+    void shouldAlsoTryTheMembersThatTheLastLeaderNamed() {
+        search.onMembers(A, List.of(new MemberAddress("removed", 1)));
+        search.onMembers(B, List.of(C, STRANGER));
+
+        assertThat(List.of(search.next(), search.next(), search.next(), search.next(), search.next()))
+                .containsExactly(A, B, C, STRANGER, A);
+    }
+
+    @Test
     void shouldPauseOnlyAfterEachMemberWasTriedAndThenLongerEachTime() {
         assertThat(pauseAfterRound()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(10));
         assertThat(pauseAfterRound()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(20));

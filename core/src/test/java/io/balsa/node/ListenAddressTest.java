@@ -71,6 +71,34 @@ class ListenAddressTest {
                 .contains("member=1=gamma:7001:8001, member=2=gamma:7001:8001");
     }
 
+    @Test
+    void shouldListenWhereItIsBoundWithoutAdvice() {
+        final NodeConfig.Builder config = NodeConfig.builder().properties(config("nowhere", "beta").toProperties());
+
+        assertThat(ListenAddress.of(config.bind("0.0.0.0").build(), 7001, ListenAddressTest::lookUp))
+                .isEqualTo(new InetSocketAddress("0.0.0.0", 7001));
+        assertThat(ListenAddress.of(config.bind("alpha").build(), 7001, ListenAddressTest::lookUp))
+                .isEqualTo(new InetSocketAddress("127.0.1.1", 7001));
+        assertThat(log.linesWith("host=")).isEmpty();
+    }
+
+    @Test
+    void shouldWarnWhenOtherMachinesCanConnectWithoutTls() {
+        final String warning = "everyone who can reach this node";
+        final NodeConfig trusted = NodeConfig.builder()
+                .properties(config("gamma", "beta").toProperties())
+                .set(NodeSetting.NETWORK_TRUSTED, 1)
+                .build();
+        listen("127.0.0.1", "here");
+        ListenAddress.of(trusted, 7001, ListenAddressTest::lookUp);
+        assertThat(log.linesWith(warning)).isEmpty();
+
+        listen("gamma", "beta");
+        listen("alpha", "beta");
+
+        assertThat(log.linesWith(warning)).hasSize(2).allMatch(line -> line.contains("network.trusted=1"));
+    }
+
     private static InetSocketAddress listen(final String own, final String other) {
         return ListenAddress.of(config(own, other), 7001, ListenAddressTest::lookUp);
     }

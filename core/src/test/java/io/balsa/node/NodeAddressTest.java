@@ -55,8 +55,11 @@ class NodeAddressTest {
             change(ClusterOperation.REMOVE, 1);
             stop(1);
             client.command(1L);
-            final int leaderId = nodes.get(2).status().leaderId();
-            stop(leaderId);
+            change(ClusterOperation.LEAD, 2);
+            client.command(0L);
+            // The other nodes need their time-out to elect a leader, so node 2 cannot name it to the client.
+            nodes.get(2).parts().consensusAgent().stop(new IllegalStateException("planted"));
+            stop(2);
 
             assertThat(client.command(1L)).isEqualTo(7);
         }

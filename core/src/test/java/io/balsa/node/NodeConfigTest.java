@@ -51,7 +51,7 @@ class NodeConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"tick.ms,1", "tick.ms,10000", "election.ticks,100000", "session.window,65536", "peer.version,4"})
+    @CsvSource({"tick.ms,1", "tick.ms,10000", "election.ticks,100000", "session.window,65536", "peer.version,5"})
     void shouldAcceptValuesAtTheLimits(final String key, final String value) {
         final Properties properties = identity();
         properties.setProperty("heartbeat.ticks", "1");
@@ -67,7 +67,7 @@ class NodeConfigTest {
         "session.window,65537",
         "session.window,0",
         "commit.eager,2",
-        "peer.version,5"
+        "peer.version,6"
     })
     void shouldNameTheRangeWhenAValueIsOutsideIt(final String key, final String value) {
         assertThatThrownBy(() -> with(key, value))
@@ -104,6 +104,54 @@ class NodeConfigTest {
         assertThatThrownBy(() -> with(key, value))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("setting out of range: " + key + "=" + value);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "db-1, db-1:7001:8001",
+        "10.0.0.9:1:2, 10.0.0.9:1:2",
+        "[fd00::1:2], [fd00::1:2]:7001:8001",
+        "[fd00::1]:1:2, [fd00::1]:1:2"
+    })
+    void shouldTakeMissingPortsFromTheMembers(final String given, final String address) {
+        final NodeConfig advertised = NodeConfig.fromProperties(with("advertise", given).toProperties());
+        final NodeConfig bound = NodeConfig.fromProperties(with("bind", given).toProperties());
+
+        assertThat(List.of(advertised.self(), advertised.listening(), bound.listening()))
+                .extracting(Member::address)
+                .containsOnly(address);
+        assertThat(bound.self().address()).isEqualTo("127.0.0.1:7001:8001");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "advertise, db-1:7001",
+        "advertise, fd00::1:2",
+        "advertise, http://db-1",
+        "advertise, 10.0.0.300",
+        "advertise, 0.0.0.0",
+        "advertise, [::]:1:2",
+        "bind, db 1",
+        "bind, :7001:8001"
+    })
+    void shouldNameTheSettingWhenItsAddressIsNotUsable(final String key, final String value) {
+        assertThatThrownBy(() -> with(key, value))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(key + "=" + value);
+    }
+
+    /** Otherwise the new node would count itself as a voter from the start. */
+    @Test
+    void shouldNotBeAFirstMemberWhenTheNodeIsOnlyAdvertised() {
+        final Properties properties = identity();
+        properties.setProperty("node.id", "3");
+        properties.setProperty("advertise", "db-3:1:2");
+
+        final NodeConfig config = NodeConfig.fromProperties(properties);
+
+        assertThat(config.firstMembers()).containsExactly(1, 2);
+        assertThat(config.self()).isEqualTo(new Member(3, "db-3", 1, 2));
+        assertThat(NodeConfig.fromProperties(config.toProperties()).firstMembers()).containsExactly(1, 2);
     }
 
     @Test

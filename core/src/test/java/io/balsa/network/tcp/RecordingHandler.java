@@ -1,5 +1,6 @@
 package io.balsa.network.tcp;
 
+import io.balsa.network.Announcement;
 import io.balsa.network.FrameHandler;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,12 @@ final class RecordingHandler implements FrameHandler {
     @Override
     public void onPartReceived(final int fromPeerId, final int templateId) {
         parts++;
+    }
+
+    @Override
+    public boolean onIntroduction(final Announcement announcement) {
+        events.add("introduced " + announcement.nodeId() + " at " + announcement.address());
+        return true;
     }
 
     @Override

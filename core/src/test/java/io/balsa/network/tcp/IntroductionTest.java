@@ -1,0 +1,89 @@
+package io.balsa.network.tcp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.network.Announcement;
+import io.balsa.network.NetworkCounter;
+import io.balsa.network.ProtocolVersions;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node reports its address to node 2, which does not know it. */
+class IntroductionTest {
+    private static final TcpSettings SETTINGS = TcpSettings.forMessagesUpTo(4096);
+
+    private final RecordingHandler known = new RecordingHandler();
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void shouldConnectWhenTheOtherNodeAcceptsItAsAPeer(final int newId) {
+        try (TcpNode member = new TcpNode(2, SETTINGS, known);
+                TcpNode newcomer = introduced(new TcpNode(newId, SETTINGS, new RecordingHandler(), member.address()), newId)) {
+            TcpNode.await("introduced", () -> !known.events().isEmpty(), member, newcomer);
+            assertThat(known.events()).containsOnly("introduced " + newId + " at here:1:2");
+            assertThat(member.transport().isConnected(newId)).isFalse();
+
+            member.transport().setPeers(List.of(newcomer.address()));
+            TcpNode.await("connected", () -> newcomer.transport().isConnected(2), member, newcomer);
+
+            member.transport().setPeers(List.of());
+            TcpNode.await("disconnected", () -> !newcomer.transport().isConnected(2), member, newcomer);
+            assertThat(member.count(NetworkCounter.BAD_HANDSHAKES)).isZero();
+        }
+    }
+
+    @Test
+    void shouldKeepItsConnectionWhenAPeerGetsAnotherAddress() {
+        try (TcpNode first = new TcpNode(1, SETTINGS, new RecordingHandler(), TcpNode.member(2));
+                TcpNode member = new TcpNode(2, SETTINGS, known, first.address())) {
+            TcpNode.await("connected", () -> member.transport().isConnected(1), first, member);
+
+            member.transport().setPeers(List.of(TcpNode.member(1)));
+            TcpNode.run(20, first, member);
+
+            assertThat(known.events()).containsExactly("connected 1");
+        }
+    }
+
+    @Test
+    void shouldIgnoreACopyWhileTheOriginalIsConnected() {
+        try (TcpNode original = new TcpNode(1, SETTINGS, new RecordingHandler(), TcpNode.member(2));
+                TcpNode member = new TcpNode(2, SETTINGS, known, original.address());
+                TcpNode copy = introduced(new TcpNode(1, SETTINGS, new RecordingHandler(), member.address()), 1)) {
+            TcpNode.await("connected", () -> member.transport().isConnected(1), original, member);
+
+            TcpNode.run(100, original, member, copy);
+            assertThat(known.events()).containsExactly("connected 1");
+
+            original.transport().close();
+            TcpNode.await("introduced", () -> known.events().contains("introduced 1 at here:1:2"), original, member, copy);
+        }
+    }
+
+    @Test
+    void shouldRejectANodeOfAnotherCluster() {
+        try (TcpNode member = new TcpNode(2, SETTINGS, known);
+                TcpNode stranger = introduced(new TcpNode(43, 1, SETTINGS, new RecordingHandler(), member.address()), 1)) {
+            TcpNode.await("refused", () -> stranger.count(NetworkCounter.REFUSED_BY_PEER) > 0, member, stranger);
+
+            assertThat(known.events()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldRejectAddressesWhenItUsesAnOlderProtocol() {
+        try (TcpNode member = new TcpNode(2, ProtocolVersions.upTo(ProtocolVersions.ANNOUNCEMENTS - 1), SETTINGS, known);
+                TcpNode newcomer = introduced(new TcpNode(1, SETTINGS, new RecordingHandler(), member.address()), 1)) {
+            TcpNode.await("refused", () -> newcomer.count(NetworkCounter.REFUSED_BY_PEER) > 0, member, newcomer);
+
+            assertThat(known.events()).isEmpty();
+        }
+    }
+
+    private static TcpNode introduced(final TcpNode node, final int nodeId) {
+        node.transport().introduce(new Announcement(nodeId, 1, "here:1:2"));
+        return node;
+    }
+}
