@@ -116,7 +116,7 @@ final class AddressExchange implements AnnouncementHandler {
     void tick() {
         final Ports open = Objects.requireNonNull(ports);
         answerRival();
-        boolean isChanged = raft.membership() != membership || book.changeCount() != storedChange;
+        boolean isChanged = !raft.membership().equals(membership) || book.changeCount() != storedChange;
         for (int i = peers.size() - 1; i >= 0; i--) {
             final Peer peer = peers.get(i);
             final int version = open.transport().version(peer.nodeId);

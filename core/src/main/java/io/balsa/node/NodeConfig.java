@@ -1,6 +1,5 @@
 package io.balsa.node;
 
-import io.balsa.disk.PathText;
 import io.balsa.log.SyncPolicy;
 import io.balsa.network.Announcement;
 import io.balsa.tls.TlsConfig;
@@ -10,14 +9,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

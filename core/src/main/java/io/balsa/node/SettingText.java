@@ -99,7 +99,7 @@ final class SettingText {
                 return constant;
             }
         }
-        throw new IllegalArgumentException("no such value: " + key + "=" + value + "; take one of "
-                + Arrays.toString(type.getEnumConstants()));
+        throw new IllegalArgumentException(
+                "no such value: " + key + "=" + value + "; take one of " + Arrays.toString(type.getEnumConstants()));
     }
 }

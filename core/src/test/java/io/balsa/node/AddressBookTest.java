@@ -88,7 +88,9 @@ class AddressBookTest {
         assertThat(book.announcements())
                 .hasSize(AddressBook.CAPACITY)
                 .startsWith(at(2, 1, "host"), at(1002 - AddressBook.CAPACITY, 1, "host"));
-        assertThat(book.changeCount()).as("members would send it back and forth").isEqualTo(changes);
+        assertThat(book.changeCount())
+                .as("members would send it back and forth")
+                .isEqualTo(changes);
     }
 
     private AddressBook open(final Announcement... stored) {

@@ -73,7 +73,8 @@ class ListenAddressTest {
 
     @Test
     void shouldListenWhereItIsBoundWithoutAdvice() {
-        final NodeConfig.Builder config = NodeConfig.builder().properties(config("nowhere", "beta").toProperties());
+        final NodeConfig.Builder config =
+                NodeConfig.builder().properties(config("nowhere", "beta").toProperties());
 
         assertThat(ListenAddress.of(config.bind("0.0.0.0").build(), 7001, ListenAddressTest::lookUp))
                 .isEqualTo(new InetSocketAddress("0.0.0.0", 7001));

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -58,7 +59,7 @@ class NodeAddressTest {
             change(ClusterOperation.LEAD, 2);
             client.command(0L);
             // The other nodes need their time-out to elect a leader, so node 2 cannot name it to the client.
-            nodes.get(2).parts().consensusAgent().stop(new IllegalStateException("planted"));
+            node(2).parts().consensusAgent().stop(new IllegalStateException("planted"));
             stop(2);
 
             assertThat(client.command(1L)).isEqualTo(7);
@@ -79,7 +80,7 @@ class NodeAddressTest {
         start(3);
 
         assertThat(add(2, 1)).isEqualTo(1);
-        assertThat(nodes.get(2).status().members()).containsExactly(self(2), self(3));
+        assertThat(node(2).status().members()).containsExactly(self(2), self(3));
     }
 
     @Test
@@ -102,7 +103,7 @@ class NodeAddressTest {
         begin(3);
         for (int nodeId = 1; nodeId <= 3; nodeId++) {
             stop(nodeId);
-            settings.get(nodeId).advertise(newAddress());
+            settingsOf(nodeId).advertise(newAddress());
             start(nodeId);
 
             change(ClusterOperation.LEAD, nodeId);
@@ -120,7 +121,7 @@ class NodeAddressTest {
             if (move == 2) {
                 IoUtil.delete(directory.resolve("node-1").toFile(), false);
             }
-            settings.get(1).advertise(newAddress());
+            settingsOf(1).advertise(newAddress());
             start(1);
             awaitSameAddresses();
         }
@@ -133,13 +134,13 @@ class NodeAddressTest {
         begin(3);
         for (final String address : List.of(newAddress(), "")) {
             stop(1);
-            settings.get(1).advertise(address);
+            settingsOf(1).advertise(address);
             start(1);
             awaitSameAddresses();
         }
 
-        assertThat(nodes.get(3).status().members())
-                .isEqualTo(settings.get(3).build().members());
+        assertThat(node(3).status().members())
+                .isEqualTo(settingsOf(3).build().members());
     }
 
     /** Each node knows its own new address, and that of one other node. */
@@ -150,9 +151,9 @@ class NodeAddressTest {
         add(1, 5);
         List.of(1, 2, 3, 4).forEach(this::stop);
         settings.values().forEach(config -> config.advertise(newAddress()));
-        final Member seed = settings.get(2).build().self();
+        final Member seed = settingsOf(2).build().self();
         for (final int nodeId : List.of(1, 3, 4)) {
-            settings.get(nodeId).members(seed).firstMembers(1, 2, 3);
+            settingsOf(nodeId).members(seed).firstMembers(1, 2, 3);
         }
 
         List.of(1, 2, 3, 4).forEach(this::start);
@@ -170,11 +171,11 @@ class NodeAddressTest {
         stop(2);
         final Member[] moved = LocalCluster.membersOnFreePorts(2);
 
-        settings.get(1).members(moved).firstMembers(1);
+        settingsOf(1).members(moved).firstMembers(1);
         start(1);
 
-        Spin.until(() -> nodes.get(1).status().members().size() == 2);
-        assertThat(nodes.get(1).status().members()).containsExactly(moved);
+        Spin.until(() -> node(1).status().members().size() == 2);
+        assertThat(node(1).status().members()).containsExactly(moved);
     }
 
     @Test
@@ -185,7 +186,7 @@ class NodeAddressTest {
         add(1, 5);
         stop(1);
         IoUtil.delete(directory.resolve("node-1").toFile(), false);
-        settings.get(1).set(NodeSetting.ELECTION_TICKS, 200);
+        settingsOf(1).set(NodeSetting.ELECTION_TICKS, 200);
 
         start(1);
 
@@ -196,18 +197,18 @@ class NodeAddressTest {
     void shouldLeaveTheAddressToItsSuccessorWhenAReplacedNodeComesBack() {
         begin(3);
         stop(3);
-        settings.get(3).advertise(newAddress()).dataDirectory(directory.resolve("successor"));
+        settingsOf(3).advertise(newAddress()).dataDirectory(directory.resolve("successor"));
         start(3);
         awaitSameAddresses();
         final Member successor = self(3);
         stop(3);
 
-        settings.get(3).advertise("").dataDirectory(directory.resolve("node-3"));
+        settingsOf(3).advertise("").dataDirectory(directory.resolve("node-3"));
         start(3);
 
         Spin.until(
                 () -> !log.linesWith("if another machine has replaced this one").isEmpty());
-        assertThat(nodes.get(1).status().members()).contains(successor);
+        assertThat(node(1).status().members()).contains(successor);
     }
 
     @Test
@@ -253,7 +254,7 @@ class NodeAddressTest {
     void shouldRejectAJoinWhenAMemberCannotLearnAddresses() {
         begin(2);
         stop(2);
-        settings.get(2).set(NodeSetting.PEER_VERSION, 4);
+        settingsOf(2).set(NodeSetting.PEER_VERSION, 4);
         start(2);
         add(1, 1);
 
@@ -274,7 +275,7 @@ class NodeAddressTest {
             assertThat(client.command(1L)).isEqualTo(1);
         }
         assertThat(add(1, 1)).isEqualTo(2);
-        assertThat(nodes.get(1).status().members()).containsExactly(advertised);
+        assertThat(node(1).status().members()).containsExactly(advertised);
     }
 
     private void begin(final int size) {
@@ -295,21 +296,22 @@ class NodeAddressTest {
         final int nodeId = Integer.parseInt(given.getProperty("node.id"));
         settings.put(nodeId, config(nodeId).properties(given).advertise(newAddress()));
         start(nodeId);
-        Spin.until(() -> nodes.get(nodeId).status().membership().isLearner(nodeId));
+        Spin.until(() -> node(nodeId).status().membership().isLearner(nodeId));
         change(ClusterOperation.ADD_VOTER, nodeId);
         return nodeId;
     }
 
     private void start(final int nodeId) {
-        nodes.put(nodeId, RaftNode.launch(settings.get(nodeId).build(), new ReplicatedCounter()));
+        nodes.put(nodeId, RaftNode.launch(settingsOf(nodeId).build(), new ReplicatedCounter()));
     }
 
     private void stop(final int nodeId) {
-        nodes.remove(nodeId).close();
+        node(nodeId).close();
+        nodes.remove(nodeId);
     }
 
     private Member self(final int nodeId) {
-        return nodes.get(nodeId).config().self();
+        return node(nodeId).config().self();
     }
 
     private void awaitSameAddresses() {
@@ -326,7 +328,7 @@ class NodeAddressTest {
     /** Adds a number with a client in the process of a node, and returns the sum. */
     private long add(final int nodeId, final long amount) {
         try (TypedClient<Long, String, Long> client =
-                new TypedClient<>(BalsaClient.of(nodes.get(nodeId)), ReplicatedCounter.CODECS)) {
+                new TypedClient<>(BalsaClient.of(node(nodeId)), ReplicatedCounter.CODECS)) {
             return client.command(amount);
         }
     }
@@ -343,5 +345,13 @@ class NodeAddressTest {
 
     private static String newAddress() {
         return "127.0.0.1:" + Ports.free() + ":" + Ports.free();
+    }
+
+    private RaftNode node(final int nodeId) {
+        return Objects.requireNonNull(nodes.get(nodeId));
+    }
+
+    private NodeConfig.Builder settingsOf(final int nodeId) {
+        return Objects.requireNonNull(settings.get(nodeId));
     }
 }

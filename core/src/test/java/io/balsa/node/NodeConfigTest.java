@@ -114,7 +114,8 @@ class NodeConfigTest {
         "[fd00::1]:1:2, [fd00::1]:1:2"
     })
     void shouldTakeMissingPortsFromTheMembers(final String given, final String address) {
-        final NodeConfig advertised = NodeConfig.fromProperties(with("advertise", given).toProperties());
+        final NodeConfig advertised =
+                NodeConfig.fromProperties(with("advertise", given).toProperties());
         final NodeConfig bound = NodeConfig.fromProperties(with("bind", given).toProperties());
 
         assertThat(List.of(advertised.self(), advertised.listening(), bound.listening()))
@@ -151,7 +152,8 @@ class NodeConfigTest {
 
         assertThat(config.firstMembers()).containsExactly(1, 2);
         assertThat(config.self()).isEqualTo(new Member(3, "db-3", 1, 2));
-        assertThat(NodeConfig.fromProperties(config.toProperties()).firstMembers()).containsExactly(1, 2);
+        assertThat(NodeConfig.fromProperties(config.toProperties()).firstMembers())
+                .containsExactly(1, 2);
     }
 
     @Test

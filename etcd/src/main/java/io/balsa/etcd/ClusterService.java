@@ -17,10 +17,8 @@ import io.balsa.etcd.KvMessages.ResponseHeader;
 import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
 import io.grpc.Status;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -197,7 +195,8 @@ final class ClusterService {
 
     private CompletableFuture<Void> change(
             final @Nullable String token, final ClusterOperation operation, final int nodeId) {
-        return administer(token, config -> ClusterChange.send(config, operation, nodeId)).thenAccept(members -> {});
+        return administer(token, config -> ClusterChange.send(config, operation, nodeId))
+                .thenAccept(members -> {});
     }
 
     /** Makes a change if the user may do everything. Only such users can read the rights. */

@@ -74,8 +74,7 @@ public final class EtcdGateway implements KvGateway {
         Running(final RaftNode node, final KvStateMachine stateMachine, final EtcdSettings settings) {
             store = new NodeStoreAccess(node);
             final Headers headers = new Headers(node);
-            final ClusterService cluster =
-                    new ClusterService(node, store, headers, settings, changes);
+            final ClusterService cluster = new ClusterService(node, store, headers, settings, changes);
             hub = new KvWatchHub(
                     query -> store.asGateway().query(query, ReadMode.LOCAL).join(), MAX_WATCH_PAUSE_MS);
             stateMachine.listen(revision -> hub.wake());

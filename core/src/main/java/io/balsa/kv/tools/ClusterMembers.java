@@ -1,21 +1,14 @@
 package io.balsa.kv.tools;
 
 import io.balsa.client.ClientConfig;
-import io.balsa.client.ClientException;
 import io.balsa.client.ClusterChange;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds and removes members of a running cluster, and moves its leader. The nodes may be on any machine. Prints a line per step.
@@ -111,7 +104,8 @@ final class ClusterMembers {
             if (System.nanoTime() - toldNs >= TELL_INTERVAL_NS) {
                 toldNs = System.nanoTime();
                 out.println("node " + report.nodeId() + " is catching up: applied=" + report.appliedIndex() + " of "
-                        + index + (report.leaderId() == 0 ? "; it has no connection with the leader, see its log" : ""));
+                        + index
+                        + (report.leaderId() == 0 ? "; it has no connection with the leader, see its log" : ""));
             }
             NodeProcess.pause();
             report = StatusProbe.ask(address, clusterId, PROBE_TIMEOUT);
@@ -123,7 +117,9 @@ final class ClusterMembers {
     }
 
     private ClientConfig administrator() {
-        return clientConfig().credentials(user.credentials(clientConfig().build())).build();
+        return clientConfig()
+                .credentials(user.credentials(clientConfig().build()))
+                .build();
     }
 
     /**

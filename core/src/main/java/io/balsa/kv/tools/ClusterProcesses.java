@@ -1,9 +1,6 @@
 package io.balsa.kv.tools;
 
-import io.balsa.client.ClientException;
-import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
-import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.network.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;

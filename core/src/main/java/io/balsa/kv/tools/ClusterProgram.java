@@ -123,7 +123,8 @@ public final class ClusterProgram {
             }
             final NodeProcess node = joined.nodes().get(0);
             if (node.isRunning()) {
-                throw new ClusterException("the node is already running: node=" + node.member().nodeId() + ", pid=" + node.pid());
+                throw new ClusterException(
+                        "the node is already running: node=" + node.member().nodeId() + ", pid=" + node.pid());
             }
             return restart(node.member().nodeId());
         }
@@ -220,7 +221,8 @@ public final class ClusterProgram {
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
                     final @Nullable String addresses) {
         members(addresses, nodeId).remove(nodeId);
-        if (addresses == null && cluster().nodes().stream().anyMatch(node -> node.member().nodeId() == nodeId)) {
+        if (addresses == null
+                && cluster().nodes().stream().anyMatch(node -> node.member().nodeId() == nodeId)) {
             final ClusterLock lock = ClusterLock.take(folder());
             try (lock) {
                 final ClusterProcesses cluster = cluster();

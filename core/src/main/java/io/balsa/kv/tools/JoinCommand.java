@@ -22,9 +22,9 @@ import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine;
 
 /** Starts a new node on this machine, and makes it a voter of a cluster that runs elsewhere. */
 @Command(
@@ -66,7 +66,8 @@ final class JoinCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "Further settings of the new node, such as those for TLS. Its members and data.dir are ignored.")
+            description =
+                    "Further settings of the new node, such as those for TLS. Its members and data.dir are ignored.")
     private @Nullable Path config;
 
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Any other setting; repeat the option for more.")
@@ -112,8 +113,8 @@ final class JoinCommand implements Callable<Integer> {
         final NodeProcess node = cluster.node(joined.nodeId());
         cluster.start();
         cluster.awaitAnswer(node, startTimeout);
-        out.println("node " + joined.nodeId() + " is running: clients=" + node.member().clientAddress() + ", pid="
-                + node.pid() + ", settings=" + joined.settingsFile());
+        out.println("node " + joined.nodeId() + " is running: clients="
+                + node.member().clientAddress() + ", pid=" + node.pid() + ", settings=" + joined.settingsFile());
         return cluster;
     }
 
@@ -126,7 +127,8 @@ final class JoinCommand implements Callable<Integer> {
         final Properties settings = givenSettings();
         final TlsConfig tls = TlsConfig.ofProperties(settings);
         if (tls.mode() != TlsMode.OFF && nodeId == 0) {
-            throw new IllegalArgumentException("a node with TLS needs the id that its certificate names; add --node-id");
+            throw new IllegalArgumentException(
+                    "a node with TLS needs the id that its certificate names; add --node-id");
         }
         ClusterTls.useForJoined(tls);
         final Seed seed = askSeeds(Long.parseLong(settings.getProperty("cluster.id", "0")));
@@ -134,7 +136,8 @@ final class JoinCommand implements Callable<Integer> {
         check(settings, seed);
         settings.putAll(new ClusterMembers(seeds, seed.clusterId(), user, out).join(nodeId));
         try {
-            return JoinedNode.create(folder.get(), settings, NodeProfile.ofDefaults().jvmArguments());
+            return JoinedNode.create(
+                    folder.get(), settings, NodeProfile.ofDefaults().jvmArguments());
         } catch (final IOException e) {
             throw new ClusterException(
                     "the folder cannot be written: dir=" + folder.get() + ", cause=" + e
@@ -160,7 +163,8 @@ final class JoinCommand implements Callable<Integer> {
         // The node may start in another working directory.
         for (final String key : settings.stringPropertyNames()) {
             if (key.matches("(etcd\\.)?tls\\.(certificate|key|authorities)")) {
-                settings.setProperty(key, Path.of(settings.getProperty(key)).toAbsolutePath().toString());
+                settings.setProperty(
+                        key, Path.of(settings.getProperty(key)).toAbsolutePath().toString());
             }
         }
         return settings;
@@ -171,7 +175,8 @@ final class JoinCommand implements Callable<Integer> {
         for (final String address : seeds.split(",", -1)) {
             try (StatusProbe probe = StatusProbe.of(address, clusterId)) {
                 final StatusReport report = probe.ask(PROBE_TIMEOUT);
-                return new Seed(address, report.clusterId(), probe.otherMembers().values());
+                return new Seed(
+                        address, report.clusterId(), probe.otherMembers().values());
             } catch (final ClientException e) {
                 problems.add(e.getMessage());
             }

@@ -41,8 +41,8 @@ record JoinedNode(Path folder, int nodeId) {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    new JoinedNode(folder, Integer.parseInt(PropertyFiles.load(file).getProperty(NODE_ID, ""))));
+            return Optional.of(new JoinedNode(
+                    folder, Integer.parseInt(PropertyFiles.load(file).getProperty(NODE_ID, ""))));
         } catch (final IOException | NumberFormatException e) {
             throw new ClusterException("the node's description cannot be read: file=" + file + ", cause=" + e, e);
         }
@@ -83,7 +83,8 @@ record JoinedNode(Path folder, int nodeId) {
         ServerProgram.configOf(settings);
         try {
             PropertyFiles.store(settingsFile(), ADVICE, settings);
-            PropertyFiles.store(folder.resolve(FILE), "# Do not edit; the settings are in node-" + nodeId + "/.\n", settings);
+            PropertyFiles.store(
+                    folder.resolve(FILE), "# Do not edit; the settings are in node-" + nodeId + "/.\n", settings);
         } catch (final IOException e) {
             throw new ClusterException("the settings cannot be written: folder=" + folder + ", cause=" + e, e);
         }

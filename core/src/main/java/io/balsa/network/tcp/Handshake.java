@@ -93,7 +93,8 @@ final class Handshake {
     }
 
     ByteBuffer introduction(final int targetId) {
-        final Announcement own = Objects.requireNonNull(announcement, "only a node with an announcement introduces itself");
+        final Announcement own =
+                Objects.requireNonNull(announcement, "only a node with an announcement introduces itself");
         message.setMemory(0, MAX_LENGTH, (byte) 0);
         new IntroductionEncoder()
                 .wrapAndApplyHeader(message, PeerMessage.HEADER_OFFSET, header)

@@ -17,7 +17,9 @@ final class InboundHandshake implements Consumer<SelectionKey> {
     private final HelloJudge judge;
     private final long timeoutNs;
     private final NetworkCounters counters;
-    private final HandshakeReader hello = new HandshakeReader(length -> length == Handshake.HELLO_LENGTH || length == Handshake.INTRODUCTION_LENGTH, Handshake.INTRODUCTION_LENGTH);
+    private final HandshakeReader hello = new HandshakeReader(
+            length -> length == Handshake.HELLO_LENGTH || length == Handshake.INTRODUCTION_LENGTH,
+            Handshake.INTRODUCTION_LENGTH);
 
     private @Nullable SocketChannel channel;
     private boolean hasDeadline;

@@ -59,7 +59,8 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private final TcpSettings settings;
     private final NetworkCounters counters;
     private final ReconnectBackoff backoff;
-    private final HandshakeReader answer = new HandshakeReader(length -> length >= PeerMessage.MIN_LENGTH, Handshake.MAX_LENGTH);
+    private final HandshakeReader answer =
+            new HandshakeReader(length -> length >= PeerMessage.MIN_LENGTH, Handshake.MAX_LENGTH);
     private final WelcomeDecoder welcome = new WelcomeDecoder();
     private final RefusedDecoder refused = new RefusedDecoder();
 

@@ -137,7 +137,8 @@ class LocalClusterTest {
         printed("start");
 
         assertThat(printed("add"))
-                .contains("node 1 started", "node 2 is a learner: voters=(1) learners=(2)", "node 2 votes: voters=(1 2)");
+                .contains(
+                        "node 1 started", "node 2 is a learner: voters=(1) learners=(2)", "node 2 votes: voters=(1 2)");
     }
 
     @Test
@@ -150,18 +151,24 @@ class LocalClusterTest {
         final String join = "join --seed " + seed + " --set segment.bytes=1m" + there + " --advertise 127.0.0.1:";
         final String before = Ports.free() + ":" + Ports.free();
         final int newClientPort = Ports.free();
-        assertThat(cluster(join + Ports.free() + ":" + seed.substring(seed.indexOf(':') + 1))).isEqualTo(1);
+        assertThat(cluster(join + Ports.free() + ":" + seed.substring(seed.indexOf(':') + 1)))
+                .isEqualTo(1);
         assertThat(errors.toString()).contains("the new node could not listen");
         assertThat(cluster(join + before + " --set segmnt.bytes=1m")).isEqualTo(2);
         try {
             assertThat(printed(join + before)).contains("node 2 is a learner", "node 2 votes: voters=(1 2)");
             assertThat(printed(join + before)).as("repeated").contains("node 2 votes: voters=(1 2)");
             final Path settings = other.resolve("node-2/node.properties");
-            Files.writeString(settings, "advertise=127.0.0.1:" + Ports.free() + ":" + newClientPort + "\n", StandardOpenOption.APPEND);
+            Files.writeString(
+                    settings,
+                    "advertise=127.0.0.1:" + Ports.free() + ":" + newClientPort + "\n",
+                    StandardOpenOption.APPEND);
             printed("restart 2" + there);
 
             assertThat(printed("lead 2 --at " + seed)).contains("node 2 leads");
-            assertThat(printed("status --at " + seed)).contains("127.0.0.1:" + newClientPort).doesNotContain("down");
+            assertThat(printed("status --at " + seed))
+                    .contains("127.0.0.1:" + newClientPort)
+                    .doesNotContain("down");
             assertThat(printed("remove 1" + there)).contains("voters=(2)").doesNotContain("stopped");
             assertThat(printed("get city" + there)).isEqualTo("Lisbon" + System.lineSeparator());
             assertThat(cluster("add" + there)).isEqualTo(1);

@@ -20,7 +20,8 @@ class IntroductionTest {
     @ValueSource(ints = {1, 3})
     void shouldConnectWhenTheOtherNodeAcceptsItAsAPeer(final int newId) {
         try (TcpNode member = new TcpNode(2, SETTINGS, known);
-                TcpNode newcomer = introduced(new TcpNode(newId, SETTINGS, new RecordingHandler(), member.address()), newId)) {
+                TcpNode newcomer =
+                        introduced(new TcpNode(newId, SETTINGS, new RecordingHandler(), member.address()), newId)) {
             TcpNode.await("introduced", () -> !known.events().isEmpty(), member, newcomer);
             assertThat(known.events()).containsOnly("introduced " + newId + " at here:1:2");
             assertThat(member.transport().isConnected(newId)).isFalse();
@@ -58,14 +59,16 @@ class IntroductionTest {
             assertThat(known.events()).containsExactly("connected 1");
 
             original.transport().close();
-            TcpNode.await("introduced", () -> known.events().contains("introduced 1 at here:1:2"), original, member, copy);
+            TcpNode.await(
+                    "introduced", () -> known.events().contains("introduced 1 at here:1:2"), original, member, copy);
         }
     }
 
     @Test
     void shouldRejectANodeOfAnotherCluster() {
         try (TcpNode member = new TcpNode(2, SETTINGS, known);
-                TcpNode stranger = introduced(new TcpNode(43, 1, SETTINGS, new RecordingHandler(), member.address()), 1)) {
+                TcpNode stranger =
+                        introduced(new TcpNode(43, 1, SETTINGS, new RecordingHandler(), member.address()), 1)) {
             TcpNode.await("refused", () -> stranger.count(NetworkCounter.REFUSED_BY_PEER) > 0, member, stranger);
 
             assertThat(known.events()).isEmpty();
@@ -74,7 +77,8 @@ class IntroductionTest {
 
     @Test
     void shouldRejectAddressesWhenItUsesAnOlderProtocol() {
-        try (TcpNode member = new TcpNode(2, ProtocolVersions.upTo(ProtocolVersions.ANNOUNCEMENTS - 1), SETTINGS, known);
+        try (TcpNode member =
+                        new TcpNode(2, ProtocolVersions.upTo(ProtocolVersions.ANNOUNCEMENTS - 1), SETTINGS, known);
                 TcpNode newcomer = introduced(new TcpNode(1, SETTINGS, new RecordingHandler(), member.address()), 1)) {
             TcpNode.await("refused", () -> newcomer.count(NetworkCounter.REFUSED_BY_PEER) > 0, member, newcomer);
 
