@@ -139,8 +139,7 @@ class NodeAddressTest {
             awaitSameAddresses();
         }
 
-        assertThat(node(3).status().members())
-                .isEqualTo(settingsOf(3).build().members());
+        assertThat(node(3).status().members()).isEqualTo(settingsOf(3).build().members());
     }
 
     /** Each node knows its own new address, and that of one other node. */
