@@ -118,17 +118,7 @@ final class NodeParts implements AutoCloseable {
                     config.getInt(NodeSetting.READ_QUEUE_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
             apply = applyAgent(stateMachine, reads, egress, gatewayId);
             recovery.restore(apply);
-            snapshots = new SnapshotWork(
-                    config,
-                    addresses::nodeIds,
-                    environment.clock(),
-                    recovery,
-                    origin,
-                    peerOrigins,
-                    raft,
-                    apply,
-                    egress,
-                    arrivals::wakeUp);
+            snapshots = snapshotWork(environment, egress);
             final ChangeRequests changes = new ChangeRequests(config.nodeId(), raft, administration, apply, egress);
             newestCommandVersion = PartSettings.newestCommandVersion(config, stateMachine);
             peerIndexes = new PeerIndexes(config, raft, peerOrigins, recovery.peerIndexes(), newestCommandVersion);
@@ -143,22 +133,7 @@ final class NodeParts implements AutoCloseable {
             final ClientRequests requests = requests(waitingReads, changes, egress, clock);
             final ClientTraffic traffic =
                     new ClientTraffic(clientPort, ingress, requests, changes, config.getInt(NodeSetting.INGRESS_BATCH));
-            consensusAgent = new ConsensusAgent(
-                    config,
-                    environment.clock(),
-                    arrivals,
-                    transport,
-                    traffic,
-                    administration,
-                    raft,
-                    router(waitingReads, egress),
-                    new DiskWork(config, environment.clock(), raft, syncAgent, diskAgent, stageTimes),
-                    apply,
-                    snapshots,
-                    availabilityCheck(requests, waitingReads),
-                    new PeerExchange(raft, recovery, peerIndexes, states, originSearch(), versions, addresses),
-                    stageTimes,
-                    status);
+            consensusAgent = dutyCycle(environment, traffic, requests, waitingReads, egress, versions);
             metrics = metrics(environment.disk(), traffic);
             closing(environment.openMonitoringPort(
                     config, new NodePages(config, status, consensusAgent::stopReason, metrics).all()));
@@ -254,6 +229,45 @@ final class NodeParts implements AutoCloseable {
     private <T extends AutoCloseable> T closing(final T resource) {
         opened.push(resource);
         return resource;
+    }
+
+    private SnapshotWork snapshotWork(final Environment environment, final EgressRing egress) {
+        return new SnapshotWork(
+                config,
+                addresses::nodeIds,
+                environment.clock(),
+                recovery,
+                origin,
+                peerOrigins,
+                raft,
+                apply,
+                egress,
+                arrivals::wakeUp);
+    }
+
+    private ConsensusAgent dutyCycle(
+            final Environment environment,
+            final ClientTraffic traffic,
+            final ClientRequests requests,
+            final WaitingReads waitingReads,
+            final EgressRing egress,
+            final CommandVersions versions) {
+        return new ConsensusAgent(
+                config,
+                environment.clock(),
+                arrivals,
+                transport,
+                traffic,
+                administration,
+                raft,
+                router(waitingReads, egress),
+                new DiskWork(config, environment.clock(), raft, syncAgent, diskAgent, stageTimes),
+                apply,
+                snapshots,
+                availabilityCheck(requests, waitingReads),
+                new PeerExchange(raft, recovery, peerIndexes, states, originSearch(), versions, addresses),
+                stageTimes,
+                status);
     }
 
     private ApplyAgent applyAgent(
