@@ -190,8 +190,9 @@ final class AddressExchange implements AnnouncementHandler {
         }
     }
 
+    /** A node that waits to be added does not know the current membership. Any node in the book may be the leader. */
     private boolean isRegular(final int nodeId) {
-        return membership.contains(nodeId) || config.member(nodeId) != null;
+        return membership.contains(nodeId) || config.member(nodeId) != null || !membership.contains(config.nodeId());
     }
 
     private void admit(final int nodeId) {

@@ -99,6 +99,19 @@ class NodeAddressTest {
     }
 
     @Test
+    void shouldReachALeaderThatIsNotInItsSettingsWhenItWaitsToBeAdded() {
+        begin(1);
+        change(ClusterOperation.LEAD, join());
+        settings.put(3, config(3).members(self(1)).advertise(newAddress()));
+        start(3);
+
+        Spin.until(() -> !log.linesWith("node 2 uses an announced address: member=3=").isEmpty());
+        change(ClusterOperation.ADD_VOTER, 3);
+
+        awaitSameAddresses();
+    }
+
+    @Test
     void shouldReachEachNodeWhenItMoves() {
         begin(3);
         for (int nodeId = 1; nodeId <= 3; nodeId++) {

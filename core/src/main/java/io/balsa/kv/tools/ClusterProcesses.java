@@ -236,7 +236,8 @@ public final class ClusterProcesses implements AutoCloseable {
 
     /** Returns the client addresses of all nodes: {@code host:port,host:port}. */
     public String clientAddresses() {
-        return joined != null
+        // A running node knows the current members. Those in its settings may have moved or left.
+        return joined != null && !nodes.get(0).isRunning()
                 ? joined.clientAddresses()
                 : members().stream().map(Member::clientAddress).collect(Collectors.joining(","));
     }

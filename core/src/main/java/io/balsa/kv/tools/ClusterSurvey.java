@@ -5,6 +5,7 @@ import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,11 +49,14 @@ final class ClusterSurvey {
         final StatusReport newest = survey.newest;
         if (newest != null) {
             survey.otherMembers.forEach((nodeId, address) -> survey.add(nodeId, address, newest.clusterId()));
+            if (survey.nodes.size() > addresses.size()) {
+                survey.nodes.sort(Comparator.comparingInt(Node::nodeId));
+            }
         }
         return survey;
     }
 
-    /** Returns the nodes at the given addresses in their order, and then the further members. */
+    /** Returns the nodes in the order of the given addresses, or by id if there are further members. */
     List<Node> nodes() {
         return nodes;
     }

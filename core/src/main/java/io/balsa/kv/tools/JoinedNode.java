@@ -66,7 +66,7 @@ record JoinedNode(Path folder, int nodeId) {
         return ServerProgram.configOf(ServerProgram.read(folder.resolve(FILE)));
     }
 
-    /** Returns the client addresses of the nodes in the settings. Each one that answers names the current members. */
+    /** Returns the client addresses of the nodes in the settings. */
     String clientAddresses() {
         return config().members().stream().map(Member::clientAddress).collect(Collectors.joining(","));
     }
