@@ -60,16 +60,22 @@ final class UsersCommand implements Callable<Integer> {
                             names = "--password",
                             arity = "0..1",
                             interactive = true,
-                            required = true,
                             prompt = "Password: ",
                             description = "Ask for the password, or give it here.")
-                    final char[] password,
+                    final char @Nullable [] password,
+            @Option(
+                            names = "--no-password",
+                            description = "The user cannot log in, and needs a certificate with this name.")
+                    final boolean hasNoPassword,
             @Option(names = "--role", paramLabel = "ROLE", description = "A role of the user; repeat it for more.")
                     final @Nullable List<String> roles,
             @Option(names = "--no-roles", description = "Take all roles from the user.") final boolean hasNoRoles) {
         if (name.isEmpty() || name.contains(":")) {
             throw new IllegalArgumentException("not a name for a user: \"" + name
                     + "\"; use 1 character or more, and no colon, which ends the name in --user");
+        }
+        if (hasNoPassword == (password != null)) {
+            throw new IllegalArgumentException("which password? write either --password or --no-password");
         }
         if (roles != null && hasNoRoles) {
             throw new IllegalArgumentException("which roles? write --role or --no-roles, not both");
@@ -81,7 +87,12 @@ final class UsersCommand implements Callable<Integer> {
                 checkRoles(rights, roles);
             }
             final List<String> kept = old == null || hasNoRoles ? List.of() : old.roles();
-            users.putUser(name, new String(password), (roles == null ? kept : roles).toArray(String[]::new));
+            final List<String> granted = roles == null ? kept : roles;
+            if (password == null) {
+                users.change(current -> current.withUser(name, new KvRights.User(null, granted)));
+            } else {
+                users.putUser(name, new String(password), granted.toArray(String[]::new));
+            }
         });
     }
 

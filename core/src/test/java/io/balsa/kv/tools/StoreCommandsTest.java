@@ -165,6 +165,8 @@ class StoreCommandsTest {
             users,put,a:b,--password,secret              | not a name for a user
             users,put,,--password,secret                 | not a name for a user
             users,put,a,--password,b,--role,c,--no-roles | not both
+            users,put,a                                  | either --password or --no-password
+            users,put,a,--password,b,--no-password       | either --password or --no-password
             users,role,root,--read,a                     | not a name for a role
             """)
     void shouldRejectArgumentsThatWouldMislead(final String words, final String message) {
@@ -195,7 +197,9 @@ class StoreCommandsTest {
                     .startsWith("1 cluster users put: no user could change the rights any more");
             assertThat(run("users", "delete", "admin", "--user", "admin:new"))
                     .startsWith("1 cluster users delete: no user could change the rights any more");
-            assertThat(run("users", "--user", "admin:new")).contains("user admin  roles [root]");
+            assertThat(run("users", "put", "eve", "--no-password", "--user", "admin:new"))
+                    .startsWith("0 OK");
+            assertThat(run("users", "--user", "admin:new")).contains("user admin  roles [root]", "user eve");
             assertThat(run("watch", "--user", "ann:secret")).startsWith("1 cluster watch: the user may not do this");
         }
     }
