@@ -25,9 +25,25 @@ final class TlsFailure {
         } else if (isUntrusted(cause)) {
             reason = "the certificate of the other side is not from an authority in tls.authorities";
         } else {
-            reason = cause.getMessage() + "; the log of the other side may have more";
+            reason = explain(String.valueOf(cause.getMessage()));
         }
         return new IOException("no TLS connection: " + reason, failure);
+    }
+
+    /** Explains failures for which the JDK has no type of exception. Only the wording depends on this; other texts are passed on. */
+    private static String explain(final String text) {
+        if (text.matches(".*[Ee]mpty (client )?certificate chain")) {
+            // A client sends no certificate if its authority is not among those that the server asks for.
+            return "the other side has no certificate from an authority in tls.authorities";
+        }
+        if (text.matches(".*Received fatal alert: .*(certificate|unknown_ca).*")) {
+            return "the other side rejects this certificate (" + text
+                    + "); check its dates and its authority, or read the log of the other side";
+        }
+        if (text.matches(".*(protocol_version|Client requested protocol|supported protocol versions).*")) {
+            return "the other side does not use TLS 1.3 (" + text + ")";
+        }
+        return text + "; the log of the other side may have more";
     }
 
     private static boolean isUntrusted(final Throwable cause) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.kv.tools.TestAuthority;
 import io.balsa.testing.CapturedLog;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -17,12 +18,15 @@ import java.nio.channels.SocketChannel;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -218,6 +222,23 @@ class TlsSocketTest {
                 "not from an authority");
     }
 
+    /** A client whose authority has another name sends no certificate at all, like this one. */
+    @Test
+    void shouldRejectAClientWithoutAFittingCertificate() throws Exception {
+        final KeyStore trusted = KeyStore.getInstance("PKCS12");
+        trusted.load(null, null);
+        try (InputStream pem = Files.newInputStream(authority.authorities())) {
+            trusted.setCertificateEntry(
+                    "authority", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+        }
+        final TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(trusted);
+        final SSLContext context = SSLContext.getInstance("TLSv1.3");
+        context.init(null, trust.getTrustManagers(), null);
+
+        assertRejected(TlsConfig.ofContext(TlsMode.REQUIRED, context), "no certificate from an authority");
+    }
+
     private void assertRejected(final TlsConfig rejected, final String reason) throws IOException {
         final Echo echo = serve(node);
 
@@ -227,7 +248,7 @@ class TlsSocketTest {
                     }
                 })
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("no TLS connection: ");
+                .hasMessageContaining("no TLS connection: the other side rejects this certificate");
 
         assertThat(log.linesWith("rejected a connection"))
                 .singleElement()
@@ -261,7 +282,7 @@ class TlsSocketTest {
         assertThat(log.linesWith("rejected a connection"))
                 .singleElement()
                 .asString()
-                .contains("TLSv1.2");
+                .contains("does not use TLS 1.3", "TLSv1.2");
     }
 
     @Test
