@@ -61,6 +61,7 @@
     <asm.version>9.9.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <checkstyle.version>12.3.1</checkstyle.version>
+    <conscrypt.version>2.9.0</conscrypt.version>
     <error-prone.version>2.42.0</error-prone.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.3</jackson.version>
@@ -703,6 +704,11 @@
             <extensions>true</extensions>
             <configuration>
               <publishingServerId>central</publishingServerId>
+              <excludeArtifacts>
+                <artifact>balsa-bench</artifact>
+                <artifact>balsa-dist</artifact>
+                <artifact>balsa-examples</artifact>
+              </excludeArtifacts>
             </configuration>
           </plugin>
         </plugins>
