@@ -15,6 +15,7 @@
  *     history/                    all figures by commit
  *     peers/                      compares Balsa with other replicated systems
  *     election/                   reproduces the Raft paper's election times
+ *     tls/                        compares plain and encrypted connections
  *     log/                        compares the log with minimal loops
  *       stages/                   time of a command in each stage on the leader
  *       stats/, result/           histograms and result files

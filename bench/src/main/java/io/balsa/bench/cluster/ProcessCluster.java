@@ -50,12 +50,19 @@ public final class ProcessCluster implements BenchCluster {
      */
     public static ProcessCluster create(final Path place, final Path logs, final NodeProfile profile)
             throws IOException {
+        return create(place, logs, profile, false);
+    }
+
+    /** Prepares a cluster, with TLS or without. The clients that this process creates next get the matching settings. */
+    public static ProcessCluster create(
+            final Path place, final Path logs, final NodeProfile profile, final boolean hasTls) throws IOException {
         final NodeFolder folder = NodeFolder.create(place);
         final List<String> arguments = new ArrayList<>(profile.jvmArguments());
         arguments.add(
                 "-D" + KvServer.PARENT_PROPERTY + "=" + ProcessHandle.current().pid());
         final NodeProfile owned = new NodeProfile(arguments, profile.nodeProperties());
-        return new ProcessCluster(folder, logs, ClusterProcesses.create(folder.path(), SIZE, FIRST_PORT, owned));
+        final ClusterProcesses plain = ClusterProcesses.create(folder.path(), SIZE, FIRST_PORT, owned);
+        return new ProcessCluster(folder, logs, hasTls ? plain.withTls() : plain);
     }
 
     @Override

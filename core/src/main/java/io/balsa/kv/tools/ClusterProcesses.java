@@ -217,7 +217,7 @@ public final class ClusterProcesses implements AutoCloseable {
     }
 
     /** Encrypts all connections from the next start on, with certificates of a {@link TestAuthority}. No node may be running. */
-    ClusterProcesses withTls() {
+    public ClusterProcesses withTls() {
         ClusterTls.create(folder);
         return with(joiningId, members(), monitoringPorts, profile());
     }

@@ -1,0 +1,143 @@
+package io.balsa.bench;
+
+import io.balsa.bench.profile.BenchSetting;
+import io.balsa.bench.profile.Profile;
+import io.balsa.bench.profile.ProfileCatalog;
+import io.balsa.bench.profile.ProfileException;
+import io.balsa.bench.result.RunDirectory;
+import io.balsa.bench.tls.Conscrypt;
+import io.balsa.bench.tls.Encryption;
+import io.balsa.bench.tls.TlsCost;
+import io.balsa.bench.tls.TlsTurns;
+import io.balsa.compare.environment.Environment;
+import io.balsa.compare.environment.EnvironmentReader;
+import io.balsa.compare.platform.Progress;
+import io.balsa.compare.platform.Terminal;
+import io.balsa.compare.report.TextTables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Measures what TLS costs. */
+@Command(
+        name = "tls",
+        description = {
+            "Measures what TLS costs. Loads three clusters in turns: with plain connections, with TLS of the JDK, and"
+                    + " with TLS of Conscrypt. Prints rate, processor time and allocation. This takes less than three"
+                    + " minutes.",
+            "Exit codes: 0 measured; 3 a load failed; 64 wrong use."
+        },
+        mixinStandardHelpOptions = true,
+        sortOptions = false)
+final class TlsCommand implements Callable<Integer> {
+    private static final int MOST_OUTSTANDING = 1 << 16;
+
+    private final Path home = Path.of(System.getProperty("balsa.home", ""));
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--outstanding",
+            paramLabel = "N",
+            defaultValue = "256",
+            description = "Commands that wait for their answer at a time. Default: ${DEFAULT-VALUE}.")
+    private int outstanding;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            defaultValue = "3",
+            description = "Measured duration of each turn. Default: ${DEFAULT-VALUE}.")
+    private double seconds;
+
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            defaultValue = "9",
+            description = "Number of turns of each cluster. Default: ${DEFAULT-VALUE}.")
+    private int rounds;
+
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            defaultValue = "quick",
+            description = "The profile for the node settings, the size of commands and the warm-up: a directory in"
+                    + " profiles/. Default: ${DEFAULT-VALUE}.")
+    private String profileName;
+
+    @Option(
+            names = "--output",
+            paramLabel = "DIR",
+            description = "Directory for the results, and for the nodes' data during the run. Its disk is the one"
+                    + " measured. Default: results/tls.")
+    private Path output = home.resolve("results").resolve("tls");
+
+    private TlsCommand() {}
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (outstanding < 1 || outstanding > MOST_OUTSTANDING || rounds < 1 || !(seconds >= 0.1 && seconds <= 3600)) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "out of range: --outstanding=" + outstanding + ", --seconds=" + seconds + ", --rounds=" + rounds
+                            + "; use 1 to " + MOST_OUTSTANDING + " commands, 0.1 to 3600 seconds, and 1 round or more");
+        }
+        final Profile profile = profile();
+        final Set<Encryption> kinds = EnumSet.allOf(Encryption.class);
+        Conscrypt.problem().ifPresent(problem -> {
+            kinds.remove(Encryption.CONSCRYPT);
+            System.out.println(problem + "; measuring without it");
+        });
+        Files.createDirectories(output);
+        final Environment environment =
+                EnvironmentReader.read(home, output, profile.nodes().jvmArguments());
+        final RunDirectory files = RunDirectory.create(output, Instant.now(), profile.name(), environment.commit7());
+        files.write(environment);
+        final String table = TextTables.render(measure(profile, kinds, files).table(outstanding));
+        System.out.print("\n" + table);
+        Files.writeString(files.path().resolve("table.txt"), table);
+        return 0;
+    }
+
+    private TlsCost measure(final Profile profile, final Set<Encryption> kinds, final RunDirectory files)
+            throws IOException, InterruptedException {
+        final double plannedSeconds = kinds.size()
+                * (profile.settings().seconds(BenchSetting.WARMUP_SECONDS)
+                        + rounds * (TlsTurns.LEAD_SECONDS + seconds));
+        System.out.printf("%d rounds, about %.0f s, raw latencies in %s%n", rounds, plannedSeconds, files.path());
+        final Progress progress =
+                new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, plannedSeconds);
+        final List<Map<Encryption, TlsCost.Turn>> measured = new ArrayList<>();
+        try (TlsTurns turns = new TlsTurns(profile, files, progress, outstanding)) {
+            for (final Encryption encryption : kinds) {
+                turns.add(encryption, output);
+            }
+            for (int number = 1; number <= rounds; number++) {
+                measured.add(turns.round(number, seconds));
+            }
+        }
+        progress.finish();
+        return new TlsCost(measured);
+    }
+
+    private Profile profile() {
+        try {
+            return new ProfileCatalog(home.resolve("profiles")).load(profileName);
+        } catch (final ProfileException e) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
+        }
+    }
+}

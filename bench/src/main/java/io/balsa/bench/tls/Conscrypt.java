@@ -1,0 +1,56 @@
+package io.balsa.bench.tls;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.Provider;
+import java.security.Security;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes Conscrypt, which calls BoringSSL, the first security provider. Balsa itself does not know it, and takes the first provider. */
+public final class Conscrypt {
+    private static final String PROVIDER = "org.conscrypt.OpenSSLProvider";
+
+    private Conscrypt() {}
+
+    /** Returns why Conscrypt does not work here. Its native library exists only for some systems. */
+    public static Optional<String> problem() {
+        try {
+            provider();
+            return Optional.empty();
+        } catch (final IllegalStateException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the flag that makes another JVM use Conscrypt. It names a file, which is written into a folder. */
+    static String jvmFlag(final Path folder) throws IOException {
+        final List<String> lines = new ArrayList<>(List.of("security.provider.1=" + PROVIDER));
+        for (final Provider other : Security.getProviders()) {
+            lines.add("security.provider." + (lines.size() + 1) + "=" + other.getName());
+        }
+        return "-Djava.security.properties="
+                + Files.write(folder.resolve("conscrypt.security"), lines).toAbsolutePath();
+    }
+
+    /** Makes this JVM use Conscrypt for the SSL contexts that it creates from now on. Returns the action that ends this. */
+    static Runnable install() {
+        final Provider provider = provider();
+        Security.insertProviderAt(provider, 1);
+        return () -> Security.removeProvider(provider.getName());
+    }
+
+    private static Provider provider() {
+        try {
+            return Class.forName(PROVIDER)
+                    .asSubclass(Provider.class)
+                    .getConstructor()
+                    .newInstance();
+        } catch (final ReflectiveOperationException | LinkageError e) {
+            throw new IllegalStateException(
+                    "Conscrypt cannot be loaded: cause=" + (e.getCause() == null ? e : e.getCause()), e);
+        }
+    }
+}
