@@ -37,6 +37,8 @@ final class Follower {
     private long wantedSnapshotIndex = NONE;
     private boolean snapshotRequestOwed;
     private long askedAtTick;
+    /** Whether the log had no room for entries, and has stored none since. */
+    private boolean lacksRoom;
 
     Follower(final RaftState state, final TickClock clock, final ReadIndexQueue reads, final LostEntries lostEntries) {
         this.state = state;
@@ -122,6 +124,12 @@ final class Follower {
         final boolean wasAckOwed = ackOwed;
         onAppend(prevIndex, prevTerm, prevTerm, 0, leaderCommitIndex, readRound);
         ackOwed = wasAckOwed;
+        lacksRoom = true;
+    }
+
+    /** Returns whether the log will probably accept the next entries. */
+    boolean hasRoom() {
+        return !lacksRoom;
     }
 
     /** Handles a heartbeat of the current leader. */
@@ -309,6 +317,7 @@ final class Follower {
             state.truncate(firstMissing);
         }
         terms.append(lastIndex - firstMissing + 1, entriesTerm);
+        lacksRoom = false;
         return firstMissing;
     }
 }

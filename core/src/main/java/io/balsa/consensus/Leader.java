@@ -224,6 +224,9 @@ final class Leader {
         final Progress progress = tracker.progressAt(slot);
         progress.onHeard();
         progress.onReadRoundAcked(readRound);
+        if (rejected && index == 0 && hintIndex == PeerReplies.RECEIVING_HINT) {
+            progress.onReceiving();
+        }
         if (rejected) {
             progress.onAppendRejected(index, highestMatchIndex(hintIndex, hintTerm));
             return;

@@ -10,6 +10,9 @@ package io.balsa.consensus;
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class PeerReplies {
+    /** Hint in a rejection of index 0: a long message is arriving, and the node expects to store it. Older leaders ignore the hint. */
+    static final long RECEIVING_HINT = 1;
+
     private static final Slot[] NONE = {};
 
     private static final int VOTE = 1;
@@ -17,6 +20,7 @@ final class PeerReplies {
     private static final int PRE_VOTE = 1 << 2;
     private static final int PRE_VOTE_GRANTED = 1 << 3;
     private static final int STALE_TERM = 1 << 4;
+    private static final int RECEIVING = 1 << 5;
 
     private final RaftState state;
     private final LostEntries lostEntries;
@@ -49,12 +53,16 @@ final class PeerReplies {
      * 0. It has no effect if the receiver is leader of the newer term by then.
      */
     void oweStaleTermReply(final int peerId) {
-        owe(slotOf(peerId), STALE_TERM, STALE_TERM);
+        owe(slotOf(peerId), STALE_TERM | RECEIVING, STALE_TERM);
     }
 
-    /** Stores an answer that only informs the leader that this node follows it. For a leader, a rejection of index 0 has no other effect. */
-    void owePresenceReply(final int peerId) {
-        oweStaleTermReply(peerId);
+    /**
+     * Stores an answer that only informs the leader that this node follows it. For a leader, a rejection of index 0 has no other effect.
+     *
+     * @param hasRoom whether the node expects to store the message that is arriving
+     */
+    void owePresenceReply(final int peerId, final boolean hasRoom) {
+        owe(slotOf(peerId), STALE_TERM | RECEIVING, STALE_TERM | (hasRoom ? RECEIVING : 0));
     }
 
     /** Removes all answers, because they belong to an older term. */
@@ -105,8 +113,9 @@ final class PeerReplies {
         if ((left & PRE_VOTE) != 0 && sendVote(output, slot.peerId, preVoteTerm, true, preVoteGranted)) {
             left &= ~(PRE_VOTE | PRE_VOTE_GRANTED);
         }
-        if ((left & STALE_TERM) != 0 && output.sendAppendReply(slot.peerId, term, true, 0, 0, 0, 0)) {
-            left &= ~STALE_TERM;
+        final long hintIndex = (left & RECEIVING) != 0 ? RECEIVING_HINT : 0;
+        if ((left & STALE_TERM) != 0 && output.sendAppendReply(slot.peerId, term, true, 0, hintIndex, 0, 0)) {
+            left &= ~(STALE_TERM | RECEIVING);
         }
         return left;
     }

@@ -76,8 +76,8 @@ public interface RaftInput {
     void onMembershipEntry(long index);
 
     /**
-     * Reports that a part of an append request has arrived and the rest is still missing. Only necessary if a request may take longer than an
-     * election timeout.
+     * Reports that a part of a long message of a leader has arrived, such as an append request. Only necessary if heartbeats may wait behind such
+     * a message for longer than an election timeout.
      */
     default void onPartReceived(final int peerId) {
         // Optional: with short messages, heartbeats are sufficient.

@@ -369,8 +369,8 @@ final class Roles {
     }
 
     /**
-     * Handles a part of an append request that is still arriving. No heartbeat can overtake a long request. So each part counts as a heartbeat,
-     * and is answered as often. Otherwise, on a slow network, followers would replace each leader that sends such a request.
+     * Handles a part of a long message that is still arriving. No heartbeat can overtake it. So each part counts as a heartbeat, and is
+     * answered as often. Otherwise, on a slow network, followers would replace each leader that sends such a message.
      */
     void onPartReceived(final int from) {
         if (state.role() != Role.FOLLOWER || state.leaderId() != from) {
@@ -380,7 +380,7 @@ final class Roles {
         if (lostEntries.mayAnswer()
                 && clock.now() - partAnsweredAtTick >= state.config().heartbeatTicks()) {
             partAnsweredAtTick = clock.now();
-            replies.owePresenceReply(from);
+            replies.owePresenceReply(from, follower.hasRoom());
         }
     }
 

@@ -156,6 +156,9 @@ public interface LogStore extends AutoCloseable {
      */
     default void limitNewFiles(final LongSupplier mostBytes) {}
 
+    /** Sets whether the log keeps the files of deleted entries for new ones, as it does at first. Otherwise it deletes them soon. Any thread. */
+    default void reuseFiles(final boolean reuse) {}
+
     /** Returns whether there is room for {@link #reset}. Appender only; may create a file. */
     default boolean canReset() {
         return true;

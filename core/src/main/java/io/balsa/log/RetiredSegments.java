@@ -32,6 +32,7 @@ final class RetiredSegments {
     private final Queue<LogSegment> waiting = new ConcurrentLinkedQueue<>();
     private final Queue<LogSegment> reusable = new ConcurrentLinkedQueue<>();
     private volatile @Nullable LogSegment first;
+    private volatile boolean isReused = true;
 
     RetiredSegments(final Disk disk, final LogMarker marker) {
         this.disk = disk;
@@ -48,6 +49,16 @@ final class RetiredSegments {
         // Set this before the segments are visible: the thread that takes one needs it.
         first = next;
         waiting.addAll(Arrays.asList(segments));
+    }
+
+    /** Sets whether the files may wait to be reused. Any thread. */
+    void reuse(final boolean reuse) {
+        isReused = reuse;
+    }
+
+    /** Returns whether the files may wait. Otherwise, a snapshot needs their space. */
+    boolean isReused() {
+        return isReused;
     }
 
     /** Returns whether there is a step to do. Any thread. */

@@ -142,13 +142,13 @@ final class SegmentAllocator {
 
     /**
      * Does one step to prepare the spare, if necessary. But if the file system has too little space to overwrite files, first deletes those
-     * that wait to be reused: without this space, the log accepts no entries.
+     * that wait to be reused: without this space, the log accepts no entries. It does the same for a snapshot that needs their space.
      *
      * @param usedBytes used bytes of the active segment
      * @return whether a step was done
      */
     synchronized boolean step(final long usedBytes) throws IOException {
-        if (!roomToOverwrite.isEnough() && retired.deleteOne()) {
+        if (!(roomToOverwrite.isEnough() && retired.isReused()) && retired.deleteOne()) {
             return true;
         }
         if (isSpareReady() || !isNextAllowed() || (refusal != null && --stepsUntilRetry > 0)) {

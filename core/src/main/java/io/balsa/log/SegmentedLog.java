@@ -143,6 +143,11 @@ public final class SegmentedLog implements LogStore {
                 .limitNewFiles(() -> segments.all().length > 1 ? mostBytes.getAsLong() : Long.MAX_VALUE);
     }
 
+    @Override
+    public void reuseFiles(final boolean reuse) {
+        retired.reuse(reuse);
+    }
+
     /** Returns the length of the files whose entries are all up to an index, in bytes. Any thread. */
     public long bytesUntil(final long index) {
         long bytes = 0;

@@ -53,6 +53,7 @@ public final class PeerDispatcher implements FrameHandler {
     private final OriginRules origins;
     private final AppendMessages appends;
     private final SnapshotMessages snapshots;
+    private final LeaderSigns leaderSigns;
     private final IndexReportHandler indexReports;
     private final StateHashHandler stateHashes;
     private final AnnouncementHandler announcements;
@@ -121,6 +122,7 @@ public final class PeerDispatcher implements FrameHandler {
         this.stateHashes = stateHashes;
         this.announcements = announcements;
         this.snapshots = new SnapshotMessages(snapshots, origins);
+        leaderSigns = new LeaderSigns(raft);
         appends = new AppendMessages(raft, origins, log, counters);
         this.groupId = groupId;
         this.counters = counters;
@@ -147,11 +149,14 @@ public final class PeerDispatcher implements FrameHandler {
         snapshots.onPeerDisconnected(peerId);
     }
 
-    /** Only a leader sends append requests. Snapshots also come from other members, such as a former leader. */
     @Override
     public void onPartReceived(final int fromPeerId, final int templateId) {
-        if (templateId == AppendRequestDecoder.TEMPLATE_ID && !origins.isForeign(fromPeerId)) {
-            raft.onPartReceived(fromPeerId);
+        if (origins.isForeign(fromPeerId)) {
+            return;
+        }
+        leaderSigns.onArriving(fromPeerId, templateId);
+        if (templateId == SnapshotPartDecoder.TEMPLATE_ID) {
+            snapshots.onPartArriving(fromPeerId);
         }
     }
 
@@ -248,6 +253,7 @@ public final class PeerDispatcher implements FrameHandler {
         if (origins.isForeign(from)) {
             return null;
         }
+        leaderSigns.onMessage(from, templateId);
         return switch (templateId) {
             case AppendRequestDecoder.TEMPLATE_ID -> appends.onRequest(from, buffer, offset, length, checksum);
             case AppendReplyDecoder.TEMPLATE_ID -> onAppendReply(from, buffer, block);

@@ -28,6 +28,11 @@ public interface SnapshotMessageHandler {
     /** A part has arrived. Its bytes are not checked yet. */
     void onSnapshotPart(int from, SnapshotId id, int number, DirectBuffer buffer, int offset, int length);
 
+    /** Some bytes of a part have arrived. On a slow network, the rest may take seconds. */
+    default void onSnapshotPartArriving(final int from) {
+        // Optional: only needed to distinguish a node that is sending from a silent one.
+    }
+
     /**
      * The node does not have the requested snapshot.
      *

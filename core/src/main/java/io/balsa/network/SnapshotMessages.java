@@ -96,6 +96,10 @@ final class SnapshotMessages {
         return null;
     }
 
+    void onPartArriving(final int from) {
+        handler.onSnapshotPartArriving(from);
+    }
+
     void onPeerDisconnected(final int peerId) {
         handler.onPeerDisconnected(peerId);
     }

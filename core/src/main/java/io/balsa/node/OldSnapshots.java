@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.agrona.concurrent.Agent;
 
 /**
- * Deletes all snapshots except the newest when the log has no room. The log entries between them are then not needed either.
+ * Deletes all snapshots except the newest when the log or a new snapshot has no room. The log entries between them are then not needed either.
  *
  * <p>Threading: the consensus duty cycle calls {@link #giveUp}, and the snapshot thread {@link #doWork}, which may block for the disk.
  */
@@ -15,6 +15,7 @@ final class OldSnapshots implements Agent {
     private final SnapshotStore store;
     private final Runnable wakeSnapshots;
     private volatile boolean isAsked;
+    private volatile boolean isWorking;
 
     /** @param wakeSnapshots wakes the snapshot thread */
     OldSnapshots(final int nodeId, final SnapshotStore store, final Runnable wakeSnapshots) {
@@ -29,6 +30,11 @@ final class OldSnapshots implements Agent {
         wakeSnapshots.run();
     }
 
+    /** Returns whether a requested deletion has not ended yet. It first reads the whole newest snapshot. */
+    boolean isBusy() {
+        return isAsked || isWorking;
+    }
+
     @Override
     public String roleName() {
         return "old-snapshots";
@@ -39,6 +45,7 @@ final class OldSnapshots implements Agent {
         if (!isAsked) {
             return 0;
         }
+        isWorking = true;
         isAsked = false;
         try {
             store.keepOnlyNewest();
@@ -49,6 +56,8 @@ final class OldSnapshots implements Agent {
         } catch (final IOException e) {
             // The next snapshot deletes the remaining files.
             return 1;
+        } finally {
+            isWorking = false;
         }
         return 1;
     }

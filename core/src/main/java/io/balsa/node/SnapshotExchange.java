@@ -169,6 +169,13 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     @Override
+    public void onSnapshotPartArriving(final int from) {
+        if (!hasOtherLog.test(from)) {
+            toTransfer(SnapshotRing.Kind.ARRIVING, from, NO_SNAPSHOT, 0, 0);
+        }
+    }
+
+    @Override
     public void onSnapshotGone(final int from, final SnapshotId id) {
         // The member names its newest snapshot, which this node would receive instead.
         toTransfer(SnapshotRing.Kind.GONE, from, hasOtherLog.test(from) ? NO_SNAPSHOT : id, 0, 0);
@@ -213,7 +220,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
                         onDamaged.run();
                         yield true;
                     }
-                    case RECEIVE, AWAY, LEFT -> throw new IllegalStateException("not for this side: kind=" + kind);
+                    case RECEIVE, ARRIVING, AWAY, LEFT ->
+                        throw new IllegalStateException("not for this side: kind=" + kind);
                 };
         isHeldUp = !taken;
         return taken;

@@ -5,6 +5,7 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.Progress;
 import io.balsa.consensus.progress.ProgressState;
+import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.LogStore;
@@ -34,6 +35,9 @@ import io.balsa.statemachine.StateMemory;
  * <p>If the log has filled the disk, the node keeps no entries for followers, and takes a snapshot at once. If the log then still has no
  * room, the node keeps only the newest snapshot and the entries after it. No step waits for new entries, because there are none.
  *
+ * <p>If the disk has no room for a snapshot, the node gives up the same entries, and the files that the log would reuse. Then it tries its own
+ * snapshot once more. If a received snapshot did not fit, it takes one of its own, so that more entries can go before the leader's next offer.
+ *
  * <p>Threading: the consensus duty cycle.
  */
 final class SnapshotKeeper {
@@ -58,6 +62,9 @@ final class SnapshotKeeper {
     private static final int REUSE_TICKS = 500;
     /** Number of ticks between two attempts to shorten a log that has filled the disk. Other programs may have freed some space. */
     private static final int SHORTEN_TICKS = 6_000;
+
+    /** Number of ticks that the log gets to delete its files for a snapshot. */
+    private static final int CLEAR_TICKS = 50;
 
     /** Number of applied entries between two checks of the length of the log. */
     private static final int LOOK_ENTRIES = 64;
@@ -96,6 +103,12 @@ final class SnapshotKeeper {
     private int ticksWithout;
     /** Number of ticks since the log has filled the disk. */
     private int fullTicks;
+    /** Number of ticks for which the log still makes room for a snapshot, 0 if it does not. */
+    private int clearTicks;
+    /** Whether a snapshot follows when the log has made room. */
+    private boolean isSnapshotOwed;
+    /** Whether the next snapshot of this node is such a second attempt. If it fails, too, the node waits for the next regular one. */
+    private boolean isSecondAttempt;
 
     SnapshotKeeper(
             final NodeConfig config,
@@ -171,6 +184,45 @@ final class SnapshotKeeper {
         if (fullTicks > 0) {
             shortenLog();
         }
+        if (clearTicks > 0) {
+            clearLog();
+        }
+    }
+
+    /** Handles a received snapshot for which the disk had no room. */
+    void onNoRoomToReceive() {
+        makeRoom(apply.appliedIndex() > Math.max(failedIndex, newestIndex()));
+    }
+
+    private void makeRoom(final boolean thenTakeSnapshot) {
+        if (everyEntries == 0) {
+            return;
+        }
+        isSnapshotOwed |= thenTakeSnapshot;
+        if (clearTicks == 0) {
+            clearTicks = CLEAR_TICKS;
+            older.giveUp();
+        }
+    }
+
+    private void clearLog() {
+        // A full log first gets its next segment. Another program might take the space of a deleted file.
+        log.reuseFiles(isFull());
+        compact();
+        if (older.isBusy() || --clearTicks > 0) {
+            return;
+        }
+        if (isSnapshotOwed) {
+            isSecondAttempt = true;
+            want(0);
+        }
+        endClearing();
+    }
+
+    private void endClearing() {
+        clearTicks = 0;
+        isSnapshotOwed = false;
+        log.reuseFiles(true);
     }
 
     private void shortenLog() {
@@ -243,6 +295,10 @@ final class SnapshotKeeper {
     private void onEnded(final SnapshotResult ended) {
         final SnapshotFile file = ended.file();
         final Exception error = ended.error();
+        if (error instanceof DiskFullException) {
+            makeRoom(!isSecondAttempt);
+        }
+        isSecondAttempt = false;
         if (error != null) {
             failedIndex = ended.head().index();
             NodeEvents.snapshotFailed(nodeId, failedIndex, error);
@@ -257,6 +313,7 @@ final class SnapshotKeeper {
         } else if (file != null) {
             NodeEvents.snapshotTaken(nodeId, file);
             compact();
+            endClearing();
         }
         planNext();
     }
@@ -266,7 +323,7 @@ final class SnapshotKeeper {
         final boolean isFull = isFull();
         final long firstNeeded = firstNeeded(isFull);
         final long tailBytes = Math.min(mostLogBytes, space.logBytes());
-        final long firstToKeep = isFull
+        final long firstToKeep = isFull || clearTicks > 0
                 ? firstNeeded
                 : Math.max(firstNeeded - tailEntries, log.firstIndexWithin(tailBytes, firstNeeded));
         final long firstIndex = log.compactPrefix(firstToKeep);

@@ -38,6 +38,8 @@ final class SnapshotRing {
         PULL,
         /** A part and its number. */
         PART,
+        /** A part from the node is arriving, and is not complete yet. The snapshot has no meaning. */
+        ARRIVING,
         /** The node does not have the requested snapshot. The message contains its newest one, with index 0 for none. */
         GONE,
         /** The node that should send parts is not connected, so there will be no answer. The snapshot has no meaning. */

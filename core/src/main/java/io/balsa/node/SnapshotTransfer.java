@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
 import io.balsa.snapshot.PartRequests;
 import io.balsa.snapshot.SnapshotFile;
@@ -11,6 +12,7 @@ import io.balsa.snapshot.SnapshotStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -23,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Transfers snapshot files between nodes. It sends the parts that other nodes request, and requests the parts that this node needs.
  *
  * <p>A node that needs a snapshot requests a few parts at a time, and more when half of them have arrived. So a slow disk or network slows
- * down the sender, and no queue grows. If no part arrives for {@value #ANSWER_TICKS} ticks, the node asks the next member, because any
- * member may have the file. In the first round, members that are not connected are skipped immediately.
+ * down the sender, and no queue grows. If no byte of a part arrives for {@value #ANSWER_TICKS} ticks, or for an election timeout if that is
+ * longer, the node asks the next member, because any member may have the file. In the first round, members that are not connected are skipped immediately.
  *
  * <p>After {@value #PATIENCE} requests without an answer, or as many as there are members if that is more, the node changes to another
  * snapshot, if a member has one with a sufficient index. Otherwise it gives up, and the leader makes a new offer. The longest partly received
@@ -62,7 +64,9 @@ final class SnapshotTransfer implements Agent {
     private final SnapshotRing.Handler handler = this::onMessage;
     private final SnapshotSender.PartHandler parts = this::sendPart;
 
-    private final PartRequests requests = new PartRequests(CREDIT, ANSWER_TICKS);
+    private final int answerTicks;
+    private final PartRequests requests;
+    private final AtomicBoolean lacksRoom = new AtomicBoolean();
     private long tickNs;
     private @Nullable SnapshotId wanted;
     private int sourceId;
@@ -98,6 +102,10 @@ final class SnapshotTransfer implements Agent {
         nodeId = config.nodeId();
         this.nodeIds = nodeIds;
         prefersFollowers = config.isOn(NodeSetting.SNAPSHOT_FROM_FOLLOWERS);
+        final long electionNs =
+                TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
+        answerTicks = (int) Math.max(ANSWER_TICKS, electionNs / TICK_NS);
+        requests = new PartRequests(CREDIT, answerTicks);
         this.store = store;
         this.clock = clock;
         this.in = in;
@@ -119,7 +127,7 @@ final class SnapshotTransfer implements Agent {
         int work = tellEnd() ? 1 : 0;
         work += in.poll(handler, BATCH);
         // This is checked after the messages, because some may have arrived while this thread was blocked by the disk.
-        if (wanted != null && silentTicks >= ANSWER_TICKS) {
+        if (wanted != null && silentTicks >= answerTicks) {
             askAnother();
         }
         work += send();
@@ -148,6 +156,11 @@ final class SnapshotTransfer implements Agent {
         return wanted != null || owedEnd != null || !sender.isIdle();
     }
 
+    /** Returns whether the disk was too full for a snapshot since the last call. Any thread may call this. */
+    boolean takeLackOfRoom() {
+        return lacksRoom.get() && lacksRoom.getAndSet(false);
+    }
+
     @Override
     public void onClose() {
         CloseHelper.closeAll(sender, receiver);
@@ -173,8 +186,10 @@ final class SnapshotTransfer implements Agent {
             }
             case PART -> {
                 part.wrap(buffer, offset, length);
+                onArriving(from);
                 onPart(id, (int) number, length);
             }
+            case ARRIVING -> onArriving(from);
             case GONE -> onGone(from, id);
             case AWAY -> onAway(from);
             case LEFT -> onLeft(from);
@@ -302,6 +317,14 @@ final class SnapshotTransfer implements Agent {
         }
     }
 
+    /** Keeps waiting for a member that is sending. The parts of another request would only wait behind those that are on their way. */
+    private void onArriving(final int from) {
+        if (wanted != null && from == sourceId) {
+            silentTicks = 0;
+            requests.onArriving();
+        }
+    }
+
     private void onPart(final SnapshotId id, final int number, final int length) {
         if (!id.equals(wanted)) {
             return;
@@ -385,6 +408,9 @@ final class SnapshotTransfer implements Agent {
     }
 
     private void fail(final SnapshotId id, final IOException e) {
+        if (e instanceof DiskFullException) {
+            lacksRoom.set(true);
+        }
         NodeEvents.snapshotGivenUp(nodeId, id, String.valueOf(e.getMessage()));
         end(SnapshotRing.Kind.FAILED, id, REST_TICKS);
     }

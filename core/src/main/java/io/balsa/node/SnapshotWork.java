@@ -97,7 +97,7 @@ final class SnapshotWork {
         exchange.connect(
                 peers,
                 keeper::install,
-                () -> keeper.want(0),
+                () -> want(0),
                 leaderId -> origin.onSnapshotAwaited(peerOrigins.committedOriginOf(leaderId)),
                 memberId -> origin.isOtherThanAwaited(peerOrigins.committedOriginOf(memberId)));
     }
@@ -114,9 +114,14 @@ final class SnapshotWork {
         final long index = exchange.offer(peerId, term, minIndex);
         if (index == 0 && keeper.newestIndex() < Math.max(minIndex, 1)) {
             // Otherwise, the offer could not be sent now, and a newer snapshot would not change that.
-            keeper.want(minIndex);
+            want(minIndex);
         }
         return index;
+    }
+
+    /** See {@link SnapshotKeeper#want}. */
+    void want(final long minIndex) {
+        keeper.want(minIndex);
     }
 
     /** Returns the requests of clients for snapshots. */
@@ -136,6 +141,9 @@ final class SnapshotWork {
 
     /** Called for each tick. */
     void tick() {
+        if (transfer.takeLackOfRoom()) {
+            keeper.onNoRoomToReceive();
+        }
         keeper.tick();
     }
 

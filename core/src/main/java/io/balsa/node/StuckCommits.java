@@ -19,7 +19,7 @@ import io.balsa.consensus.quorum.VoteResult;
  * <p>If there is no such node, this one stays leader, rejects writes, and answers queries. If it cannot answer queries either, it steps down,
  * unless the others have no majority without it.
  *
- * <p>The node waits longer if a voter makes progress or receives a snapshot. It does not wait for a voter that rejects each snapshot, for
+ * <p>The node waits longer if a voter makes progress, or receives long entries or a snapshot. It does not wait for a voter that rejects each snapshot, for
  * example because of a full disk.
  *
  * <p>Threading: the consensus duty cycle.
@@ -130,6 +130,7 @@ final class StuckCommits {
                 final Progress progress = raft.status().progressAt(slot);
                 held += Math.min(progress.matchIndex(), goalIndex);
                 isLoading |= progress.isActive() && progress.isLoading();
+                isLoading |= progress.isActive() && progress.isReceiving() && progress.matchIndex() < goalIndex;
                 heardMask |= progress.isActive() ? 1L << slot : 0;
             }
         }

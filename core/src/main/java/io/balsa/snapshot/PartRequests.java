@@ -37,6 +37,11 @@ public final class PartRequests {
         silentTicks = 0;
     }
 
+    /** Records that the other node is still sending, so the requested parts are not lost. */
+    public void onArriving() {
+        silentTicks = 0;
+    }
+
     /** Counts a tick. */
     public void tick() {
         silentTicks++;

@@ -122,13 +122,28 @@ class LeaderStickinessTest {
 
         for (int i = 0; i < 20; i++) {
             follower.tick(ELECTION_TICKS / 2).raft().onPartReceived(2);
-            assertThat(follower.settle()).containsExactly("append-reply to=2 term=1 rejected=0 hint=0/0 round=0");
-            leader.raft().onAppendReply(2, 1, true, 0, 0, 0, 0);
+            assertThat(follower.settle()).containsExactly("append-reply to=2 term=1 rejected=0 hint=1/0 round=0");
+            leader.raft().onAppendReply(2, 1, true, 0, 1, 0, 0);
             leader.tick(ELECTION_TICKS / 2);
         }
 
         assertThat(follower.raft().leaderId()).isEqualTo(2);
         assertThat(leader.raft().isLeader()).isTrue();
+    }
+
+    /** Otherwise, the leader would wait for this follower as long as it repeats its entries. */
+    @Test
+    void shouldNotAnnounceEntriesForWhichTheLogHasNoRoom() {
+        final ScriptedRaft follower = ScriptedRaft.of(3, CHECK_QUORUM);
+        follower.raft().onAppendWithoutRoom(2, 1, 0, 0, 0, 0);
+        follower.settle();
+
+        follower.tick(ELECTION_TICKS / 2).raft().onPartReceived(2);
+        assertThat(follower.settle()).containsExactly("append-reply to=2 term=1 rejected=0 hint=0/0 round=0");
+
+        follower.raft().onAppendRequest(2, 1, 0, 0, 1, 1, 0, 0);
+        follower.tick(ELECTION_TICKS / 2).raft().onPartReceived(2);
+        assertThat(follower.settle()).contains("append-reply to=2 term=1 rejected=0 hint=1/0 round=0");
     }
 
     @Test

@@ -104,7 +104,7 @@ class PeerDispatcherTest {
 
     /** A former leader may still send a long snapshot. If its parts counted as heartbeats, the receiver would vote for no other leader. */
     @Test
-    void shouldReportOnlyPartsOfAppendRequests() {
+    void shouldReportOnlyPartsOfAppendRequestsWithoutAHeartbeat() {
         dispatcher.onPartReceived(FROM, SnapshotPartEncoder.TEMPLATE_ID);
         assertThat(core.lines()).isEmpty();
 

@@ -96,6 +96,20 @@ class StuckCommitsTest {
     }
 
     @Test
+    void shouldWaitWhileALongEntryIsOnItsWay() {
+        raft.propose(1);
+        persist();
+        raft.onAppendReply(2, raft.term(), true, 0, 1, 0, 0);
+
+        tick(2 * PATIENCE_TICKS);
+        assertThat(stuckCommits.isStuck()).isFalse();
+
+        raft.onHeartbeatReply(2, raft.term(), 0);
+        tick(PATIENCE_TICKS);
+        assertThat(stuckCommits.isStuck()).isTrue();
+    }
+
+    @Test
     void shouldWaitWhenAConnectedNodeNeedsASnapshot() {
         raft.propose(1);
         persist();

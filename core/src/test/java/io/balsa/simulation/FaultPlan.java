@@ -41,6 +41,7 @@ final class FaultPlan {
     private boolean hasSmallDisks;
     private boolean losesMajorities;
     private boolean isOfALog;
+    private boolean hasSlowLinks;
     private boolean mixesAll;
     private boolean beginsSmall;
     private boolean isUpgrade;
@@ -141,6 +142,11 @@ final class FaultPlan {
         return this;
     }
 
+    FaultPlan withSlowLinks() {
+        hasSlowLinks = true;
+        return this;
+    }
+
     FaultPlan withCallers(final int count) {
         callers = count;
         return this;
@@ -195,6 +201,7 @@ final class FaultPlan {
         plan.hasSmallDisks = hasSmallDisks;
         plan.losesMajorities = losesMajorities;
         plan.isOfALog = isOfALog;
+        plan.hasSlowLinks = hasSlowLinks;
         plan.nodes = nodes;
         plan.mixesAll = mixesAll;
         plan.beginsSmall = beginsSmall;
@@ -265,6 +272,11 @@ final class FaultPlan {
     /** Returns whether the plan tests only the log of one node, see {@link LogRun}, which draws its own events. */
     boolean isOfALog() {
         return isOfALog;
+    }
+
+    /** Returns whether the links between the nodes are slow, see {@link SlowLinkRun}, which draws its own events. */
+    boolean hasSlowLinks() {
+        return hasSlowLinks;
     }
 
     /** Returns how many of the writing clients use blocking calls. These clients often give up, so there are no swaps in such a run. */

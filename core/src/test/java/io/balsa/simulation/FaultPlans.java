@@ -292,7 +292,8 @@ final class FaultPlans {
                     .withMinorityLeftOut()
                     .withPreferredLeader(),
             new FaultPlan("beyond", 0).withLostMajorities(),
-            new FaultPlan("log", 0).withALogAlone());
+            new FaultPlan("log", 0).withALogAlone(),
+            new FaultPlan("slow", 0).withSlowLinks().withNodes(3));
 
     private FaultPlans() {}
 

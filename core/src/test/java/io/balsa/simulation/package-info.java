@@ -66,6 +66,8 @@
  *   <li>Plan {@code upgrade} mixes two releases. All nodes start with the first version of the peer protocol, restart one after another
  *       with the newest one, and some return to the first. If the state machines use timers and events, these begin with the upgrade.
  *   <li>In plan {@code beyond}, majorities lose their disks, and the clients continue with the next cluster.
+ *   <li>In plan {@code slow}, the links have 1 to 10 Mbit/s, commands are long, and snapshots have megabytes. Some runs have long distances, or
+ *       a small disk. {@link io.balsa.simulation.SlowLinkRun} checks that the leader stays, and that little is sent twice.
  *   <li>In all plans, every second client reads from any node. In three of ten runs, the state machines also use timers
  *       ({@link io.balsa.simulation.AlarmMachine}) and know the sessions ({@link io.balsa.simulation.SessionMachine}).
  * </ul>

@@ -34,6 +34,7 @@ public final class Progress {
 
     private boolean paused;
     private boolean active;
+    private boolean receiving;
     private boolean appendOwed;
     private boolean heartbeatOwed;
 
@@ -64,6 +65,7 @@ public final class Progress {
         ackedReadRound = 0;
         paused = false;
         active = false;
+        receiving = false;
         appendOwed = true;
         heartbeatOwed = false;
     }
@@ -137,6 +139,17 @@ public final class Progress {
     /** Records a message from the member. */
     public void onHeard() {
         active = true;
+        receiving = false;
+    }
+
+    /** Records that the member is in the middle of a long message. This holds until its next answer. */
+    public void onReceiving() {
+        receiving = true;
+    }
+
+    /** Returns whether entries are still on their way to the member, over a slow network. */
+    public boolean isReceiving() {
+        return receiving && state != ProgressState.SNAPSHOT;
     }
 
     /**
