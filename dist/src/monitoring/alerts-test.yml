@@ -99,3 +99,31 @@ tests:
             exp_annotations:
               summary: The disk of node 3 of balsa will be full within 6 hours
               description: A leader without disk space rejects writes.
+
+  - name: an archive that hangs, and then has a gap
+    interval: 1m
+    input_series:
+      - series: 'balsa_archive_failed{job="balsa", node_id="2"}'
+        values: '0x100'
+      - series: 'balsa_archive_lag_seconds{job="balsa", node_id="2"}'
+        values: '0+60x10 0x89'
+      - series: 'balsa_archive_gaps_total{job="balsa", node_id="2"}'
+        values: '0x10 1x89'
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: BalsaArchiveBehind
+        exp_alerts:
+          - exp_labels: { severity: warning, job: balsa, node_id: "2" }
+            exp_annotations:
+              summary: Node 2 of balsa cannot keep its archive up to date
+              description: The disk of archive.dir is full, slow or missing. The node's event log says which. The node works without its archive.
+      - eval_time: 15m
+        alertname: BalsaArchiveGap
+        exp_alerts:
+          - exp_labels: { severity: warning, job: balsa, node_id: "2" }
+            exp_annotations:
+              summary: The archive of node 2 of balsa has a new gap
+              description: "It cannot restore some times. `balsa backup verify ARCHIVE` shows which times the archive of each node covers."
+      - eval_time: 90m
+        alertname: BalsaArchiveGap
+        exp_alerts: []

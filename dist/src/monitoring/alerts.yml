@@ -89,3 +89,20 @@ groups:
         annotations:
           summary: "Node {{ $labels.node_id }} of {{ $labels.job }} cannot write snapshots"
           description: "The log grows until a snapshot succeeds. The node's event log says why it failed."
+
+      - alert: BalsaArchiveBehind
+        expr: balsa_archive_failed == 1 or balsa_archive_lag_seconds > 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Node {{ $labels.node_id }} of {{ $labels.job }} cannot keep its archive up to date"
+          description: "The disk of archive.dir is full, slow or missing. The node's event log says which. The node works without its archive."
+
+      - alert: BalsaArchiveGap
+        expr: balsa_archive_gaps_total > 0 unless balsa_archive_gaps_total == balsa_archive_gaps_total offset 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The archive of node {{ $labels.node_id }} of {{ $labels.job }} has a new gap"
+          description: "It cannot restore some times. `balsa backup verify ARCHIVE` shows which times the archive of each node covers."

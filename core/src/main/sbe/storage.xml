@@ -22,6 +22,7 @@
             <choice name="nextLearner" description="A voter of the old membership that becomes a learner">3</choice>
             <choice name="witness" description="A voter that stores no payloads">4</choice>
         </set>
+        <type name="ClassName" primitiveType="char" length="256" characterEncoding="US-ASCII" description="Name of a Java class"/>
     </types>
     <sbe:message name="NodeIdentity" id="1" description="Content of the file node.id, which names the node that owns the data directory">
         <field name="formatVersion" id="1" type="int32" description="Format version of the whole data directory"/>
@@ -154,6 +155,19 @@
         <field name="index" id="6" type="int64"
                description="Index of the entry with the origin. Without an origin: last index up to which the log is known to have no origin"/>
         <field name="term" id="7" type="int64" description="Term of the entry with the origin, 0 without an origin"/>
+    </sbe:message>
+    <sbe:message name="ArchiveHead" id="20" description="Start of a file with entries in an archive; written again whenever the file has grown">
+        <field name="formatVersion" id="1" type="int32" description="Format version of this file"/>
+        <field name="lastSeal" id="2" type="int32" description="Checksum of the entry at lastIndex, 0 if not known"/>
+        <field name="clusterId" id="3" type="int64" description="Cluster whose entries the file contains"/>
+        <field name="origin" id="4" type="int64" description="Origin of the log as in TermStartEntry, 0 for none"/>
+        <field name="firstIndex" id="5" type="int64" description="Index of the first entry"/>
+        <field name="lastIndex" id="6" type="int64" description="Index of the last entry; without entries, the index before the first one"/>
+        <field name="lengthBytes" id="7" type="int64" description="End of the entries that are durable; later bytes are ignored"/>
+        <field name="createdMs" id="8" type="int64" description="Time at which the file was created, in milliseconds since 1970"/>
+        <field name="completeMs" id="9" type="int64"
+               description="Time until which the cluster has committed no entry after lastIndex, 0 if not known"/>
+        <field name="stateMachine" id="10" type="ClassName" description="Class of the node's state machine"/>
     </sbe:message>
     <sbe:message name="AnnouncedAddress" id="30" description="A record of the file addresses: the address that a node has announced">
         <field name="formatVersion" id="1" type="int32" description="Format version of this file"/>

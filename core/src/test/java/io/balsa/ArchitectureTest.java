@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ArchitectureTest {
 
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
+            entry("archive", List.of("codec", "disk", "log", "snapshot")),
             entry("client", List.of("codec", "link", "monitoring", "tls")),
             entry("codec", List.of("consensus")),
             entry("consensus", List.of()),
@@ -65,6 +66,7 @@ class ArchitectureTest {
             entry(
                     "node",
                     List.of(
+                            "archive",
                             "client",
                             "codec",
                             "consensus",
@@ -79,6 +81,7 @@ class ArchitectureTest {
             entry(
                     "kv",
                     List.of(
+                            "archive",
                             "client",
                             "codec",
                             "consensus",

@@ -32,6 +32,11 @@ public interface Disk {
     /** Returns whether a file or directory exists. */
     boolean exists(Path path);
 
+    /** Returns whether a name is in use. Unlike {@link #exists}, this includes a symbolic link whose target is missing. */
+    default boolean isTaken(final Path path) {
+        return exists(path);
+    }
+
     /** Returns whether the path exists and is a directory. */
     boolean isDirectory(Path path);
 

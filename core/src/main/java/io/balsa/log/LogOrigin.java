@@ -35,6 +35,7 @@ public final class LogOrigin {
 
     private long unseenIndex;
     private int changeCount;
+    private volatile long committedNumber;
 
     /**
      * Finds the origin of a recovered log.
@@ -53,6 +54,7 @@ public final class LogOrigin {
         final boolean isOfThisLog = kept.number() == found.number() || (!found.isKnown() && !isInReach);
         isCommitted = kept.isKnown() && isOfThisLog;
         origin = isCommitted ? kept : found;
+        committedNumber = isCommitted ? origin.number() : 0;
         unseenIndex = !kept.isKnown() && kept.index() >= log.baseIndex() ? 0 : log.baseIndex();
     }
 
@@ -89,6 +91,11 @@ public final class LogOrigin {
     /** Returns whether the origin is committed and so can no longer change. */
     public boolean isCommitted() {
         return isCommitted;
+    }
+
+    /** Returns the number of the origin if it is committed, otherwise 0. Any thread. */
+    public long committedNumber() {
+        return committedNumber;
     }
 
     /**
@@ -211,6 +218,7 @@ public final class LogOrigin {
     private void change(final Origin newOrigin, final boolean committed) {
         origin = newOrigin;
         isCommitted = committed;
+        committedNumber = committed ? newOrigin.number() : 0;
         changeCount++;
     }
 }

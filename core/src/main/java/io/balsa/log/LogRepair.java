@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner, which has locked the directory.
  */
 public final class LogRepair {
-    private static final String DAMAGED = "damaged-";
+    static final String DAMAGED = "damaged-";
 
     /** Upper limit for the number of entries in a segment. */
     private static final int MOST_ENTRIES = LogConfig.MAX_SEGMENT_BYTES / EntryFrame.alignedLength(0);

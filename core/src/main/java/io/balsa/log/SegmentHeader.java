@@ -94,12 +94,24 @@ record SegmentHeader(StorageIdentity identity, long sequence, long firstIndex, l
 
     /** Returns the index of the first entry of a segment, or 0 if the header is damaged or not written yet. */
     static long firstIndexOf(final StoredRecord record) {
+        final SegmentHeader header = intact(record);
+        return header == null ? 0 : header.firstIndex();
+    }
+
+    /** Returns the header in a record without further checks, or null if it is damaged or not written yet. */
+    static @Nullable SegmentHeader intact(final StoredRecord record) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
-        return record.holds(SegmentHeadDecoder.TEMPLATE_ID, header)
-                ? new SegmentHeadDecoder()
-                        .wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header)
-                        .firstIndex()
-                : 0;
+        if (!record.holds(SegmentHeadDecoder.TEMPLATE_ID, header)) {
+            return null;
+        }
+        final SegmentHeadDecoder head =
+                new SegmentHeadDecoder().wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header);
+        return new SegmentHeader(
+                new StorageIdentity(head.clusterId(), head.nodeId(), head.incarnation()),
+                head.sequence(),
+                head.firstIndex(),
+                head.previousTerm(),
+                head.capacity());
     }
 
     /**

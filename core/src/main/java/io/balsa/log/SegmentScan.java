@@ -47,6 +47,12 @@ final class SegmentScan {
         return true;
     }
 
+    /** Continues with the complete entry at a later offset, after damage. */
+    void skipTo(final int frameOffset) {
+        end = frameOffset;
+        index = EntryFrame.index(buffer, frameOffset) - 1;
+    }
+
     private boolean follows() {
         return isFrame(end) && EntryFrame.index(buffer, end) == index + 1 && EntryFrame.term(buffer, end) >= term;
     }

@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryFrame;
+import io.balsa.disk.Disk;
 import io.balsa.log.EntryConsumer;
 import io.balsa.log.LogCursor;
 import io.balsa.snapshot.SnapshotHead;
@@ -11,6 +12,7 @@ import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.ReadQueue;
 import io.balsa.statemachine.SessionTable;
 import io.balsa.statemachine.StateMachine;
+import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogReplay implements EntryConsumer, AutoCloseable {
     private final NextEntry entry = new NextEntry();
+    private final SessionTable sessions = new SessionTable(0);
     private final ApplyAgent apply;
 
     LogReplay(final StateMachine stateMachine) {
         apply = new ApplyAgent(
                 entry,
                 stateMachine,
-                new SessionTable(0),
+                sessions,
                 // The members of the old cluster are not part of a backup.
                 (index, buffer, offset, length) -> {},
                 new ReadQueue(ReadQueue.minCapacity(0), 0),
@@ -37,6 +40,18 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
                 0,
                 1,
                 (int) NodeSetting.MAX_RESPONSE_BYTES.defaultValue());
+    }
+
+    /** Begins with the state in a snapshot. If that fails, closes the state machine. */
+    static LogReplay of(final Disk disk, final Path snapshot, final StateMachine stateMachine) {
+        final LogReplay replay = new LogReplay(stateMachine);
+        try (SnapshotReader reader = SnapshotReader.open(disk, snapshot)) {
+            replay.restore(reader);
+            return replay;
+        } catch (final RuntimeException | Error e) {
+            replay.close();
+            throw e;
+        }
     }
 
     /** Loads a snapshot. The next entry must be the one after it. */
@@ -67,6 +82,10 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
     /** Returns the term of the last applied entry, 0 before the first one. */
     long appliedTerm() {
         return apply.appliedTerm();
+    }
+
+    SessionTable sessions() {
+        return sessions;
     }
 
     /** Returns the time of the cluster in milliseconds since 1970, 0 if the state machine has not used the clock. */

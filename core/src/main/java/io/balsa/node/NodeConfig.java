@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The settings of a node: its identity, its peers, its data directory and its limits.
  *
  * <p>They can be read from properties or set with a {@link Builder}. The keys are {@code cluster.id}, {@code node.id}, {@code members},
- * {@code first.members}, {@code advertise}, {@code bind}, {@code data.dir}, {@code sync.policy}, {@code threading.mode}, and those of {@link TlsConfig} and
- * {@link NodeSetting}. An unknown key is an error, because a misspelled setting would have no effect.
+ * {@code first.members}, {@code advertise}, {@code bind}, {@code data.dir}, {@code archive.dir}, {@code sync.policy},
+ * {@code threading.mode}, and those of {@link TlsConfig} and {@link NodeSetting}. An unknown key is an error, because a misspelled setting would have no effect.
  *
  * <p>Threading: immutable.
  */
@@ -34,6 +34,7 @@ public final class NodeConfig {
             "advertise",
             "bind",
             "data.dir",
+            "archive.dir",
             "sync.policy",
             "threading.mode");
 
@@ -44,6 +45,7 @@ public final class NodeConfig {
     private final boolean isAdvertised;
     private final @Nullable Member bound;
     private final Path dataDirectory;
+    private final @Nullable Path archiveDirectory;
     private final SyncPolicy syncPolicy;
     private final ThreadingMode threadingMode;
     private final TlsConfig tls;
@@ -61,6 +63,7 @@ public final class NodeConfig {
                 .sorted()
                 .toArray();
         dataDirectory = required("data.dir", builder.dataDirectory);
+        archiveDirectory = builder.archiveDirectory;
         syncPolicy = builder.syncPolicy;
         threadingMode = builder.threadingMode;
         tls = builder.tlsProperties.isEmpty() ? builder.tls : TlsConfig.ofProperties(builder.tlsProperties);
@@ -171,6 +174,11 @@ public final class NodeConfig {
         return dataDirectory;
     }
 
+    /** Returns the directory for the archive of the log, or null if the node keeps none. */
+    public @Nullable Path archiveDirectory() {
+        return archiveDirectory;
+    }
+
     /** Returns when the log is synced. This decides what survives a power cut. */
     public SyncPolicy syncPolicy() {
         return syncPolicy;
@@ -217,6 +225,9 @@ public final class NodeConfig {
             properties.setProperty("bind", bound.address());
         }
         properties.setProperty("data.dir", settingOf(dataDirectory));
+        if (archiveDirectory != null) {
+            properties.setProperty("archive.dir", settingOf(archiveDirectory));
+        }
         properties.setProperty("sync.policy", syncPolicy.name());
         properties.setProperty("threading.mode", threadingMode.name());
         properties.putAll(tls.toProperties());
@@ -277,6 +288,7 @@ public final class NodeConfig {
         private String advertise = "";
         private String bind = "";
         private @Nullable Path dataDirectory;
+        private @Nullable Path archiveDirectory;
         private SyncPolicy syncPolicy = SyncPolicy.EVERY_BATCH;
         private ThreadingMode threadingMode = ThreadingMode.SHARED;
         private TlsConfig tls = TlsConfig.OFF;
@@ -340,6 +352,12 @@ public final class NodeConfig {
             return this;
         }
 
+        /** Sets the directory for the archive of the log, see {@link io.balsa.archive}. The node does not create it. */
+        public Builder archiveDirectory(final Path path) {
+            archiveDirectory = path;
+            return this;
+        }
+
         /** Sets when the log is synced. This decides what survives a power cut. */
         public Builder syncPolicy(final SyncPolicy policy) {
             syncPolicy = policy;
@@ -373,7 +391,7 @@ public final class NodeConfig {
         public Builder properties(final Properties properties) {
             for (final String key : new TreeSet<>(properties.stringPropertyNames())) {
                 final String value = properties.getProperty(key).trim();
-                property(key, "data.dir".equals(key) ? value : SettingText.unquoted(value));
+                property(key, key.endsWith(".dir") ? value : SettingText.unquoted(value));
             }
             return this;
         }
@@ -401,6 +419,7 @@ public final class NodeConfig {
                 case "advertise" -> advertise = value;
                 case "bind" -> bind = value;
                 case "data.dir" -> dataDirectory = SettingText.directory(key, value);
+                case "archive.dir" -> archiveDirectory = SettingText.directory(key, value);
                 case "sync.policy" -> syncPolicy = SettingText.oneOf(SyncPolicy.class, key, value);
                 case "threading.mode" -> threadingMode = SettingText.oneOf(ThreadingMode.class, key, value);
                 case "tls.mode", "tls.certificate", "tls.key", "tls.authorities" ->

@@ -325,6 +325,34 @@ final class NodeEvents {
                 forMs);
     }
 
+    static void archiveFailed(final int nodeId, final String reason) {
+        log(System.Logger.Level.WARNING, "node {0} cannot archive its log, but continues: {1}", nodeId, reason);
+    }
+
+    static void archiveBehind(final int nodeId, final Path directory, final long seconds) {
+        log(
+                System.Logger.Level.WARNING,
+                "node {0} continues, but its archive is behind: archive.dir={1}, seconds={2}; check whether that disk"
+                        + " is slow or hangs",
+                nodeId,
+                directory,
+                seconds);
+    }
+
+    static void archiveCurrent(final int nodeId, final Path directory) {
+        log(System.Logger.Level.INFO, "node {0} has an up-to-date archive: archive.dir={1}", nodeId, directory);
+    }
+
+    static void archiveGap(final int nodeId, final long firstIndex, final long lastIndex) {
+        log(
+                System.Logger.Level.WARNING,
+                "node {0} no longer had the entries that its archive lacks, so the archive continues with a snapshot:"
+                        + " gap={1}..{2}; only the archive of another node can restore the times in this gap",
+                nodeId,
+                firstIndex,
+                lastIndex);
+    }
+
     static void stageTimesLost(final int nodeId, final IOException e) {
         log(
                 System.Logger.Level.WARNING,

@@ -35,11 +35,13 @@ final class NodeMetrics {
             final LogSyncAgent sync,
             final ProgressTimes progress,
             final ClientTraffic traffic,
+            final NodeArchive archive,
             final LongSupplier freeDiskBytes) {
         final NodeMetrics metrics = new NodeMetrics();
         metrics.addCluster(status, counters);
         metrics.addRequests(apply, progress, traffic);
         metrics.addStorage(status, sync, freeDiskBytes);
+        metrics.addArchive(archive);
         metrics.addClients(clients);
         metrics.addPeers(peers);
         metrics.addProcess(status);
@@ -139,6 +141,24 @@ final class NodeMetrics {
                 "Memory outside the Java heap that the process can still use. When it is used up, the leader rejects"
                         + " writes that need more.",
                 StateMemory::freeBytes);
+    }
+
+    private void addArchive(final NodeArchive archive) {
+        gauge(
+                "balsa_archive_failed",
+                "1 while the node cannot write to archive.dir. The event log says why. The node works without it.",
+                () -> archive.hasFailed() ? 1 : 0);
+        gauge(
+                "balsa_archive_lag_seconds",
+                "Time since the archive contained all entries that this node had applied, 0 without archive.dir. Less"
+                        + " than a second is normal.",
+                () -> archive.lagNs() / NS_PER_SECOND);
+        counter(
+                "balsa_archive_gaps_total",
+                "How often entries were deleted from the log before they were in the archive. The archive cannot"
+                        + " restore the times of these entries.",
+                archive::gapCount);
+        gauge("balsa_archive_bytes", "Size of the files of this node in archive.dir.", archive::bytes);
     }
 
     private void addClients(final GatewayCounters clients) {

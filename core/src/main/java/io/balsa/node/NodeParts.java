@@ -71,6 +71,7 @@ final class NodeParts implements AutoCloseable {
     private final List<IdleStrategy> syncIdleStrategies;
     private final ApplyAgent apply;
     private final SnapshotWork snapshots;
+    private final NodeArchive archive;
     /** Newest command version that this node can apply. */
     private final int newestCommandVersion;
 
@@ -110,7 +111,6 @@ final class NodeParts implements AutoCloseable {
             syncAgent = new LogSyncAgent(
                     recovery.log(), recovery.hardState(), config.syncPolicy(), environment.clock(), this::onSynced);
             syncIdleStrategies = syncIdleStrategies(environment);
-
             final long gatewayId = environment.nextRandom();
             final IngressRing ingress = new IngressRing(config.getInt(NodeSetting.INGRESS_RING_BYTES));
             final EgressRing egress = new EgressRing(config.getInt(NodeSetting.EGRESS_RING_BYTES));
@@ -123,6 +123,7 @@ final class NodeParts implements AutoCloseable {
             newestCommandVersion = PartSettings.newestCommandVersion(config, stateMachine);
             peerIndexes = new PeerIndexes(config, raft, peerOrigins, recovery.peerIndexes(), newestCommandVersion);
             states = new StateComparison(config, raft, peerOrigins, apply, counters);
+            archive = closing(new NodeArchive(environment, config, recovery, origin, status, stateMachine));
             diskAgent = diskAgent(environment.disk());
             transport = transport(environment);
             clientPort = closing(environment.openClientPort(config, gatewayId, ingress, egress, statusSource()));
@@ -378,6 +379,7 @@ final class NodeParts implements AutoCloseable {
                 syncAgent,
                 stageTimes.times(),
                 traffic,
+                archive,
                 disk.freeBytes(config.dataDirectory()));
     }
 
@@ -412,7 +414,7 @@ final class NodeParts implements AutoCloseable {
     }
 
     private Agent diskAgent(final Disk disk) {
-        final List<Agent> agents = new ArrayList<>(List.of(snapshots.agent(), peerIndexes, addressFile));
+        final List<Agent> agents = new ArrayList<>(List.of(snapshots.agent(), peerIndexes, addressFile, archive));
         if (config.threadingMode() != ThreadingMode.SHARED) {
             agents.add(segmentAgent);
         }

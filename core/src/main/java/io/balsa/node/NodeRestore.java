@@ -82,9 +82,14 @@ public final class NodeRestore {
      * @throws IllegalArgumentException if the id is that of the backup; names it
      */
     public static void requireNewCluster(final SnapshotFile backup, final long clusterId) {
-        if (clusterId == 0 || clusterId == backup.head().writer().clusterId()) {
+        requireNewCluster(backup.head().writer().clusterId(), clusterId);
+    }
+
+    /** Same as {@link #requireNewCluster(SnapshotFile, long)}, with the id of the old cluster. */
+    public static void requireNewCluster(final long oldClusterId, final long clusterId) {
+        if (clusterId == 0 || clusterId == oldClusterId) {
             throw new IllegalArgumentException("a restored cluster needs an id of its own: clusterId=" + clusterId
-                    + ", the backup's=" + backup.head().writer().clusterId()
+                    + ", the backup's=" + oldClusterId
                     + "; take another one, not 0, or nodes of the old cluster could not tell it from theirs");
         }
     }

@@ -104,6 +104,8 @@ public enum NodeSetting {
     /** Total bandwidth for all nodes that receive snapshots. */
     SNAPSHOT_SEND_BYTES(
             "snapshot.send.bytes.per.second", 64 << 20, 1 << 20, 1L << 40, "bytes per second for sending snapshots"),
+    /** Limits how far back the archive reaches, see {@link NodeConfig#archiveDirectory}. The node deletes the oldest files. */
+    ARCHIVE_BYTES("archive.bytes", 16L << 30, 1 << 20, 1L << 50, "bytes to keep in archive.dir"),
     /** 0: no limit. Commits also wait for the syncs of followers, so the leader also steps down if these store nothing for this time. */
     SYNC_STALL_MS("sync.stall.ms", 5_000, 0, 3_600_000, "milliseconds in one sync after which a leader steps down"),
     /**

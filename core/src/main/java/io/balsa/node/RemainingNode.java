@@ -19,8 +19,8 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /**
- * What the data directory of a node still contains: snapshots, and the log up to the first damage after them. {@link OfflineBackup} uses the
- * best one.
+ * What the data directory of a node still contains: snapshots, and the log up to the first damage after them. {@link OfflineBackup} joins
+ * the best parts of all nodes.
  *
  * <p>The order is that of elections: the higher term of the last entry wins, then the higher index. So if a majority of the members has
  * remained, the first one has all acknowledged entries.
@@ -129,7 +129,8 @@ public record RemainingNode(
         return newest(snapshots);
     }
 
-    private static NewestSnapshot newest(final List<SnapshotFile> snapshots) {
+    /** Returns the last entry in the first of some snapshots. */
+    static NewestSnapshot newest(final List<SnapshotFile> snapshots) {
         return snapshots.isEmpty()
                 ? NewestSnapshot.NONE
                 : new NewestSnapshot(

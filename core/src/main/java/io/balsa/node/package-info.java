@@ -47,7 +47,8 @@
  *
  * <p>A client can request a snapshot that includes all earlier acknowledged commands ({@code SnapshotRequests}). This is a backup, and
  * {@link io.balsa.node.NodeRestore} creates the nodes of a new cluster from it. Without a running cluster,
- * {@link io.balsa.node.OfflineBackup} creates a backup from the data directories.
+ * {@link io.balsa.node.OfflineBackup} creates a backup from the data directories. With an {@code archive.dir}, {@code NodeArchive} keeps a
+ * copy of the log, from which {@link io.balsa.node.ArchiveBackup} creates a backup of any moment.
  *
  * <h2>Full disk</h2>
  *

@@ -134,7 +134,7 @@ public final class SnapshotCopy {
             final LongConsumer progress) {
         requireFree(disk, to);
         final Path unfinished = to.resolveSibling(SnapshotStore.nameOf(to) + UNFINISHED);
-        if (disk.exists(unfinished)) {
+        if (disk.isTaken(unfinished)) {
             // The file is not deleted here. Another process may still be writing it, and would then give its name to
             // the bytes of this copy.
             throw new StorageException("an unfinished copy already exists: file=" + unfinished
@@ -200,7 +200,7 @@ public final class SnapshotCopy {
 
     /** Rejects the path of an existing file for a new backup. */
     public static void requireFree(final Disk disk, final Path to) {
-        if (disk.exists(to)) {
+        if (disk.isTaken(to)) {
             throw new StorageException("file already exists and is not replaced: file=" + to
                     + "; choose another name, or move the file away");
         }

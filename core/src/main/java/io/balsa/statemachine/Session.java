@@ -73,6 +73,11 @@ final class Session {
         return ackedSequence;
     }
 
+    /** Returns the highest sequence number that was applied or acknowledged, 0 for none. */
+    long lastSequence() {
+        return Math.max(newestSequence, ackedSequence);
+    }
+
     /** Returns whether the reply of a command was deleted, because the client has acknowledged it. */
     boolean isForgotten(final long sequence) {
         return sequence <= ackedSequence;

@@ -2,6 +2,9 @@ package io.balsa.statemachine;
 
 import io.balsa.client.ResponseStatus;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -259,6 +262,14 @@ public final class SessionTable {
 
     long maxReplyBytes() {
         return maxReplyBytes;
+    }
+
+    /** Describes all sessions. Allocates, so it is for tools. */
+    public List<SessionSummary> summaries() {
+        final List<SessionSummary> all = new ArrayList<>();
+        forEach((session, store) -> all.add(new SessionSummary(
+                session.id(), Objects.requireNonNullElse(session.owner(), ""), session.lastSequence())));
+        return all;
     }
 
     /** Calls the visitor for each session, from the least to the most recently used one. */

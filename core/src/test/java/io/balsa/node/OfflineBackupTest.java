@@ -9,13 +9,16 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.log.DataDirectory;
 import io.balsa.log.LogConfig;
+import io.balsa.log.NewestSnapshot;
 import io.balsa.log.SegmentedLog;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotHead;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +61,79 @@ class OfflineBackupTest {
 
         assertThat(backUp(ALL).index()).isBetween(1L, ENTRIES / 2L);
         assertThat(open(node).highestIndex()).isEqualTo(ENTRIES);
+    }
+
+    @Test
+    void shouldJoinTheLogsWhenEachIsDamagedInAnotherPlace() throws IOException {
+        final Path other = folder.resolve("node-2");
+        append(node, ENTRIES, 1);
+        append(other, ENTRIES, 1);
+        damageFirstSegment();
+        damageFirstSegment(other, 12_000);
+        assertThat(open(node).lastIndex()).isLessThan(open(other).lastIndex());
+        assertThat(open(other).lastIndex()).isLessThan(ENTRIES);
+
+        try (ReplayedState state = open(node, other).replay(() -> new NumberLog(1), ALL, ALL)) {
+            assertThat(state.lastIndex()).isEqualTo(ENTRIES);
+        }
+    }
+
+    @Test
+    void shouldUseEntriesThatARepairHasRemoved() throws IOException {
+        final Path other = folder.resolve("node-2");
+        append(node, ENTRIES, 1);
+        append(other, ENTRIES / 2, 1);
+        damageFirstSegment();
+        try (DataDirectory directory = openDirectory(node)) {
+            directory.repairLog(NewestSnapshot.NONE);
+        }
+
+        assertThat(open(node, other).lastIndex()).isEqualTo(ENTRIES);
+    }
+
+    @Test
+    void shouldNotJoinEntriesOfDifferentLeaders() throws IOException {
+        final Path other = folder.resolve("node-2");
+        append(node, 10, 1);
+        append(node, ENTRIES, 3);
+        append(other, 10, 1);
+        append(other, ENTRIES / 2, 2);
+        damageFirstSegment();
+
+        assertThat(open(node, other).lastIndex()).isEqualTo(open(node).lastIndex());
+    }
+
+    @Test
+    void shouldUseTheLogOfAnotherNodeWhenTheBestOneNoLongerHasAState() {
+        final Path other = folder.resolve("node-2");
+        append(other, 20, 1);
+        addSnapshot(other, 15, node);
+        try (DataDirectory directory = openDirectory(node);
+                SegmentedLog log = directory.openLog()) {
+            log.reset(15, 1);
+        }
+        append(node, 10, 1);
+
+        try (ReplayedState state = open(node, other).replay(() -> new NumberLog(1), 5, ALL)) {
+            assertThat(state.lastIndex()).isEqualTo(5);
+            assertThat(leftOut(open(node, other), state))
+                    .hasSize(20)
+                    .startsWith(6L)
+                    .endsWith(25L);
+        }
+    }
+
+    @Test
+    void shouldListTheEntriesAfterDamage() throws IOException {
+        append(node, ENTRIES, 1);
+        damageFirstSegment();
+
+        try (ReplayedState state = open(node).replay(() -> new NumberLog(1), ALL, ALL)) {
+            assertThat(leftOut(open(node), state))
+                    .isEqualTo(LongStream.rangeClosed(state.lastIndex() + 2, ENTRIES)
+                            .boxed()
+                            .toList());
+        }
     }
 
     /** The node has led in term 3, but only the entries of term 2 were committed, by a later leader. */
@@ -121,14 +197,24 @@ class OfflineBackupTest {
     }
 
     private void damageFirstSegment() throws IOException {
-        final Path segment = disk.list(node.resolve("log")).get(0);
+        damageFirstSegment(node, 8_000);
+    }
+
+    private void damageFirstSegment(final Path path, final int offset) throws IOException {
+        final Path segment = disk.list(path.resolve("log")).get(0);
         final byte[] bytes = Files.readAllBytes(segment);
-        bytes[8_000] ^= 1;
+        bytes[offset] ^= 1;
         Files.write(segment, bytes);
     }
 
-    private OfflineBackup open(final Path path) {
-        return OfflineBackup.of(disk, List.of(path), bytes -> {});
+    private OfflineBackup open(final Path... paths) {
+        return OfflineBackup.of(disk, List.of(paths), bytes -> {});
+    }
+
+    private static List<Long> leftOut(final OfflineBackup backup, final ReplayedState state) {
+        final List<Long> indexes = new ArrayList<>();
+        backup.forEachLeftOut(state, (index, term, type, buffer, offset, length) -> indexes.add(index));
+        return indexes;
     }
 
     private SnapshotHead backUp(final long lastMs) {

@@ -1,20 +1,26 @@
 package io.balsa.kv.tools;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.balsa.archive.ArchiveCheck;
+import io.balsa.archive.ArchiveReport;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.node.OfflineBackup;
-import io.balsa.node.RemainingNode;
+import io.balsa.node.ReplayedState;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Scanner;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -27,13 +33,13 @@ import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
 /**
- * Main class of {@code scripts/backup}: backs up a cluster, and creates a new cluster from a backup.
+ * Main class of {@code scripts/backup}: backs up a cluster, and creates a new cluster from a backup or an archive.
  *
  * <p>Exit codes: 0 success, and the data read is intact; 1 damage or failure; 2 invalid arguments; 3 success, but the output was lost.
  */
 @Command(
         name = "backup",
-        description = "Backs up a cluster, verifies a backup, and creates a new cluster from one.",
+        description = "Backs up a cluster, verifies a backup or an archive, and creates a new cluster from one.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -42,7 +48,10 @@ import picocli.CommandLine.Spec;
 public final class BackupProgram {
     private static final int DEFAULT_FIRST_PORT = 7500;
     private static final long ANY_CLUSTER = 0;
+    private static final String SOURCE =
+            "The backup, or an archive: the archive.dir of nodes, or the folder of one node in it.";
 
+    private final InputStream in;
     private final PrintStream out;
     private final Disk disk = new FileDisk();
 
@@ -55,7 +64,8 @@ public final class BackupProgram {
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print a JSON object.")
     private boolean asJson;
 
-    private BackupProgram(final PrintStream out) {
+    private BackupProgram(final InputStream in, final PrintStream out) {
+        this.in = in;
         this.out = out;
     }
 
@@ -65,7 +75,11 @@ public final class BackupProgram {
     }
 
     static CommandLine commandLine(final PrintStream out) {
-        return CommandLines.of(new BackupProgram(out));
+        return commandLine(System.in, out);
+    }
+
+    static CommandLine commandLine(final InputStream in, final PrintStream out) {
+        return CommandLines.of(new BackupProgram(in, out));
     }
 
     @Command(
@@ -119,8 +133,8 @@ public final class BackupProgram {
     @Command(
             description =
                     "Back up the key-value store from the data directories of its nodes, when a majority of them is"
-                            + " lost, or to undo a mistake. The directories are not changed. Name all that are left: the"
-                            + " best one is used.")
+                            + " lost, or to undo a mistake. The directories are not changed. Name all that are left:"
+                            + " their logs are joined. Lists what may be lost, and asks before it writes the backup.")
     int recover(
             @Parameters(
                             paramLabel = "DIR",
@@ -137,9 +151,7 @@ public final class BackupProgram {
                             names = "--until",
                             paramLabel = "TIME",
                             converter = MomentOption.class,
-                            description =
-                                    "Leave out later writes. A date and a time, such as 2026-12-24T17:30:00; default:"
-                                            + " now.")
+                            description = "Leave out later writes. " + MomentOption.FORM + "; default: now.")
                     final @Nullable Instant until,
             @Option(
                             names = "--until-index",
@@ -147,40 +159,68 @@ public final class BackupProgram {
                             defaultValue = "" + Long.MAX_VALUE,
                             showDefaultValue = CommandLine.Help.Visibility.NEVER,
                             description = "Leave out later log entries. scripts/log dump shows them; default: all.")
-                    final long lastIndex) {
-        if (lastIndex < 1) {
-            throw new IllegalArgumentException("not the index of an entry: --until-index=" + lastIndex);
+                    final long lastIndex,
+            @Option(
+                            names = "--limit",
+                            paramLabel = "N",
+                            defaultValue = "20",
+                            description = "List at most this many of the entries that are left out; default: 20.")
+                    final long limit,
+            @Option(names = "--yes", description = "Accept the losses without a question, for scripts.")
+                    final boolean isConfirmed) {
+        requireIndex("--until-index", lastIndex);
+        if (limit < 0) {
+            throw new IllegalArgumentException("not a number of entries: --limit=" + limit + "; use 0 or more");
         }
         final Path file = requirePlace(to);
         final OfflineBackup backup = OfflineBackup.of(
                 disk, directories.stream().map(LogProgram::requireDirectory).toList(), progress());
         final long lastMs = until == null ? Long.MAX_VALUE : until.toEpochMilli();
-        final SnapshotFile created = backup.create(KvStateMachine::new, lastIndex, lastMs, file);
-        final PrintWriter err = spec.commandLine().getErr();
-        for (final RemainingNode node : backup.nodes()) {
-            err.println("node " + node.identity().nodeId() + ": last index=" + node.lastIndex() + ", term="
-                    + node.lastTerm() + ", dir=" + node.directory());
+        try (ReplayedState state = backup.replay(KvStateMachine::new, lastIndex, lastMs)) {
+            final LossList losses = new LossList(backup, state, limit);
+            losses.lines().forEach(spec.commandLine().getErr()::println);
+            if (!isConfirmed) {
+                confirm();
+            }
+            final SnapshotFile created = state.write(file);
+            final ObjectNode json = Json.of(created);
+            losses.put(json.putObject("mayBeLost"));
+            out.println(asJson ? Json.line(json) : "backup: " + description(created));
         }
-        final long missing = backup.highestIndex() - backup.nodes().get(0).lastIndex();
-        if (missing > 0) {
-            err.println("missing: the cluster has had " + missing + " more entries, up to index "
-                    + backup.highestIndex() + "; if another data directory still exists, name it, too");
-        }
-        print("backup", created);
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "Check all of a backup, and describe it.")
-    int verify(@Parameters(paramLabel = "FILE", description = "The backup.") final Path file) {
-        print("whole", ClusterRestore.verify(disk, requireFile(file), progress()));
-        return CommandLine.ExitCode.OK;
+    private void confirm() {
+        final PrintWriter err = spec.commandLine().getErr();
+        err.print(System.lineSeparator() + "Type yes to accept this and write the backup: ");
+        err.flush();
+        final Scanner answers = new Scanner(in, StandardCharsets.UTF_8);
+        if (!answers.hasNextLine()) {
+            err.println();
+        } else if ("yes".equalsIgnoreCase(answers.nextLine().strip())) {
+            return;
+        }
+        throw new ClusterException("not confirmed, so nothing was written; type yes, or add --yes in a script");
     }
 
     @Command(
-            description = "Create a new cluster from a backup. Start it with: cluster start --dir DIR. To run a node on"
-                    + " another machine, copy DIR/node-I/data there.")
+            description = "Check all of a backup or an archive, and describe it. For an archive, lists the times that"
+                    + " it covers; a gap between them counts as damage.")
+    int verify(@Parameters(paramLabel = "FILE|ARCHIVE", description = SOURCE) final Path source) {
+        if (!Files.isDirectory(source)) {
+            print("whole", ClusterRestore.verify(disk, requireFile(source), progress()));
+            return CommandLine.ExitCode.OK;
+        }
+        final List<ArchiveReport> nodes = ArchiveCheck.of(disk, absolute(source), progress());
+        (asJson ? List.of(Json.line(ArchiveText.json(nodes))) : ArchiveText.lines(nodes)).forEach(out::println);
+        return ArchiveText.isWhole(nodes) ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+    }
+
+    @Command(
+            description = "Create a new cluster from a backup, or from a moment in an archive. Start it with: cluster"
+                    + " start --dir DIR. To run a node on another machine, copy DIR/node-I/data there.")
     int restore(
-            @Parameters(paramLabel = "FILE", description = "The backup.") final Path file,
+            @Parameters(paramLabel = "FILE|ARCHIVE", description = SOURCE) final Path source,
             @Option(
                             names = "--to",
                             required = true,
@@ -200,11 +240,43 @@ public final class BackupProgram {
                             paramLabel = "N",
                             defaultValue = "3",
                             description = "Number of nodes, 1 to 9; default: 3.")
-                    final int size) {
+                    final int size,
+            @Option(
+                            names = "--at",
+                            paramLabel = "TIME",
+                            converter = MomentOption.class,
+                            description =
+                                    "The moment in an archive. " + MomentOption.FORM + "; default: its newest state.")
+                    final @Nullable Instant time,
+            @Option(
+                            names = "--at-index",
+                            paramLabel = "INDEX",
+                            description = "The last log entry to take from an archive, instead of a time.")
+                    final @Nullable Long index) {
+        if (time != null && index != null) {
+            throw new IllegalArgumentException("two moments: --at and --at-index; give only one of them");
+        }
         final Path target = absolute(folder);
-        final ClusterProcesses cluster = ClusterRestore.restore(
-                disk, requireFile(file), target, clusterId, size, DEFAULT_FIRST_PORT, progress());
-        final long index = SnapshotCopy.describe(disk, absolute(file)).head().index();
+        if (Files.isDirectory(source)) {
+            if (index != null) {
+                requireIndex("--at-index", index);
+            }
+            final Path place = ClusterRestore.requirePlace(disk, target, size);
+            return new ArchiveRestore(disk, absolute(source), clusterId, progress())
+                    .withBackup(time, index, place, backup -> restore(backup, target, clusterId, size));
+        }
+        final Path file = requireFile(source);
+        if (time != null || index != null) {
+            throw new IllegalArgumentException("a backup has only one moment: file=" + file
+                    + "; leave out --at and --at-index, or name the archive.dir of a node");
+        }
+        return restore(file, target, clusterId, size);
+    }
+
+    private int restore(final Path backup, final Path target, final long clusterId, final int size) {
+        final ClusterProcesses cluster =
+                ClusterRestore.restore(disk, backup, target, clusterId, size, DEFAULT_FIRST_PORT, progress());
+        final long index = SnapshotCopy.describe(disk, backup).head().index();
         if (asJson) {
             out.println(Json.line(Json.of(cluster, target).put("index", index)));
             return CommandLine.ExitCode.OK;
@@ -214,6 +286,12 @@ public final class BackupProgram {
         out.println("restored: cluster=" + clusterId + ", index=" + index
                 + "; start it with: scripts/cluster start --dir " + target);
         return CommandLine.ExitCode.OK;
+    }
+
+    private static void requireIndex(final String option, final long index) {
+        if (index < 1) {
+            throw new IllegalArgumentException("not the index of an entry: " + option + "=" + index);
+        }
     }
 
     private void print(final String outcome, final SnapshotFile file) {
@@ -231,10 +309,10 @@ public final class BackupProgram {
                 + head.writer().nodeId() + ", " + head.membership();
     }
 
-    private static Path requirePlace(final Path to) {
+    private Path requirePlace(final Path to) {
         final Path file = absolute(to);
         final Path place = file.getParent();
-        if (Files.exists(file) || place == null || !Files.isDirectory(place)) {
+        if (disk.isTaken(file) || place == null || !Files.isDirectory(place)) {
             throw new IllegalArgumentException(
                     "not a place for a backup: --to=" + file + "; name a new file in an existing folder");
         }

@@ -46,19 +46,9 @@ final class ClusterRestore {
             final int size,
             final int firstPort,
             final LongConsumer progress) {
-        if (size < 1 || size > ClusterProcesses.MAX_SIZE) {
-            throw new IllegalArgumentException(
-                    "a cluster on one machine has 1 to " + ClusterProcesses.MAX_SIZE + " nodes: --nodes=" + size);
-        }
-        final Path folder = realPath(target);
-        final Path unfinished = folder.resolveSibling(folder.getFileName() + UNFINISHED);
-        final SnapshotFile source = verify(disk, backup, progress);
-        NodeRestore.requireNewCluster(source, clusterId);
-        requireFree(folder);
-        if (Files.exists(unfinished)) {
-            throw new ClusterException(
-                    "an earlier restore did not finish: folder=" + unfinished + "; delete it and try again");
-        }
+        final Path folder = requirePlace(disk, target, size);
+        NodeRestore.requireNewCluster(verify(disk, backup, progress), clusterId);
+        final Path unfinished = unfinished(folder);
         final List<Integer> nodeIds = IntStream.rangeClosed(1, size).boxed().toList();
         for (final int nodeId : nodeIds) {
             final Path data = NodeProcess.dataDirectory(ClusterProcesses.nodeFolder(unfinished, nodeId));
@@ -77,6 +67,29 @@ final class ClusterRestore {
         }
         // The description is written last: no node can be started without it.
         return ClusterProcesses.describe(folder, clusterId, size, firstPort, NodeProfile.ofDefaults());
+    }
+
+    /** Checks the folder and the size of a new cluster, before any long work. Returns the real path of the folder. */
+    static Path requirePlace(final Disk disk, final Path target, final int size) {
+        if (size < 1 || size > ClusterProcesses.MAX_SIZE) {
+            throw new IllegalArgumentException(
+                    "a cluster on one machine has 1 to " + ClusterProcesses.MAX_SIZE + " nodes: --nodes=" + size);
+        }
+        if (disk.isTaken(target) && !disk.exists(target)) {
+            throw new ClusterException("the folder is a link to a directory that does not exist: folder=" + target
+                    + "; mount its disk, create that directory, or use another folder");
+        }
+        final Path folder = realPath(target);
+        requireFree(folder);
+        if (disk.isTaken(unfinished(folder))) {
+            throw new ClusterException(
+                    "an earlier restore did not finish: folder=" + unfinished(folder) + "; delete it and try again");
+        }
+        return folder;
+    }
+
+    private static Path unfinished(final Path folder) {
+        return folder.resolveSibling(folder.getFileName() + UNFINISHED);
     }
 
     /**

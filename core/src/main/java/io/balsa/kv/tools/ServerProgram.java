@@ -35,8 +35,8 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "KvServer", description = "Runs one node of a replicated key-value store.", sortOptions = false)
 public final class ServerProgram implements Callable<Integer> {
-    /** Log format with one line per event. */
-    private static final String LOG_FORMAT = "%1$tFT%1$tT.%1$tL %4$s %5$s%6$s%n";
+    /** Log format with one line per event. The time names its zone, so {@code scripts/backup} accepts it as it is. */
+    private static final String LOG_FORMAT = "%1$tFT%1$tT.%1$tL%1$tz %4$s %5$s%6$s%n";
 
     @Spec
     private CommandSpec spec;

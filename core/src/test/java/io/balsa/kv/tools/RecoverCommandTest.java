@@ -2,11 +2,15 @@ package io.balsa.kv.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.disk.FileDisk;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.testing.Spin;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -16,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -38,6 +43,9 @@ class RecoverCommandTest {
     private static final int TIMED_SINCE = new KvStateMachine().timedSince();
 
     private final StringWriter errors = new StringWriter();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    /** What the operator types. */
+    private String typed = "";
 
     @TempDir
     Path folder;
@@ -62,7 +70,7 @@ class RecoverCommandTest {
         }
         final Map<Path, Integer> before = contentOf(old);
 
-        run("recover " + data(1) + " " + data(3) + " --to " + folder.resolve("all"));
+        run("recover --yes " + data(1) + " " + data(3) + " --to " + folder.resolve("all"));
 
         assertThat(errors.toString()).contains("node 1: last index=", "node 3: last index=");
         assertThat(contentOf(old)).as("nothing was changed").isEqualTo(before);
@@ -83,7 +91,7 @@ class RecoverCommandTest {
             awaitNextTime();
             client.put(KEY, SECOND);
         }
-        final String recover = "recover " + data(1) + " --to " + folder + "/";
+        final String recover = "recover --yes " + data(1) + " --to " + folder + "/";
 
         run(recover + "at-index --until-index " + firstIndex);
         run(recover + "at-time --until " + between);
@@ -94,6 +102,55 @@ class RecoverCommandTest {
         assertRejected(recover + "none --until yesterday", "write it as 2026-12-24T17:30:00");
         assertThat(folder).isDirectoryNotContaining(file -> String.valueOf(file.getFileName())
                 .startsWith("none"));
+    }
+
+    @Test
+    void shouldListTheLossesAndWriteOnlyWhenTheyAreConfirmed() {
+        final long firstIndex;
+        try (InProcessNodes nodes = new InProcessNodes(old, OLD_CLUSTER, 1);
+                KvClient client = nodes.connect()) {
+            client.put(KEY, FIRST);
+            firstIndex = nodes.node(1).appliedIndex();
+            client.put(KEY, SECOND);
+            client.put(KEY, SECOND);
+        }
+        final Path backup = folder.resolve("backup");
+        final String recover = "recover " + data(1) + " --until-index " + firstIndex + " --to " + backup;
+
+        for (final String refusal : List.of("", "\n", "no\n")) {
+            typed = refusal;
+            assertThat(exitCode(recover)).isEqualTo(CommandLine.ExitCode.SOFTWARE);
+            assertThat(folder).isDirectoryNotContaining("glob:**backup*");
+        }
+        assertThat(errors.toString())
+                .contains("ends with entry " + firstIndex, "left out on request", "second", "add --yes")
+                .containsPattern("commands left out\n +\\d+ +- +1 +2\n");
+        typed = "yes\n";
+        run(recover + " --json");
+
+        assertThat(output.toString(UTF_8))
+                .contains("\"afterIndex\":" + firstIndex, "\"lastSequence\":1,\"commandsLeftOut\":2");
+        assertThat(valueIn("backup")).isEqualTo(FIRST);
+    }
+
+    @Test
+    void shouldNotReplaceALinkWhoseTargetIsMissing() throws IOException {
+        final Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("unmounted"));
+        try (InProcessNodes nodes = new InProcessNodes(old, OLD_CLUSTER, 1)) {
+            run("create --to " + folder.resolve("backup") + " --at " + nodes.clientAddresses());
+
+            assertThat(exitCode("create --to " + link + " --at " + nodes.clientAddresses()))
+                    .isEqualTo(CommandLine.ExitCode.USAGE);
+        }
+        assertRejected("recover --yes " + data(1) + " --to " + link, "not a place for a backup");
+        assertThat(exitCode("restore " + folder.resolve("backup") + " --to " + link + " --cluster-id 1"))
+                .isEqualTo(CommandLine.ExitCode.SOFTWARE);
+        assertThatThrownBy(() -> SnapshotCopy.copy(new FileDisk(), folder.resolve("backup"), link, bytes -> {}))
+                .hasMessageContaining("is not replaced");
+
+        assertThat(errors.toString()).contains("a link to a directory that does not exist");
+        assertThat(link).isSymbolicLink();
+        assertThat(folder).isDirectoryNotContaining("glob:**link.*");
     }
 
     @Test
@@ -149,8 +206,8 @@ class RecoverCommandTest {
     }
 
     private int exitCode(final String line) {
-        final CommandLine commandLine =
-                BackupProgram.commandLine(new PrintStream(new ByteArrayOutputStream(), true, UTF_8));
+        final CommandLine commandLine = BackupProgram.commandLine(
+                new ByteArrayInputStream(typed.getBytes(UTF_8)), new PrintStream(output, true, UTF_8));
         commandLine.setErr(new PrintWriter(errors, true));
         return commandLine.execute(line.split(" ", -1));
     }

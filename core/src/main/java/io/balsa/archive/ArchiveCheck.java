@@ -1,0 +1,194 @@
+package io.balsa.archive;
+
+import io.balsa.disk.Damage;
+import io.balsa.disk.Disk;
+import io.balsa.disk.StorageException;
+import io.balsa.log.EntryConsumer;
+import io.balsa.log.FrameReader;
+import io.balsa.snapshot.SnapshotCopy;
+import io.balsa.snapshot.SnapshotFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * Reads an archive without changes, also while nodes write to it. It verifies every checksum, and that each entry follows a base.
+ *
+ * <p>Threading: one owner; blocks for the disk. Errors: damage is reported in the result. A {@link StorageException} means that a folder cannot
+ * be listed, that a file has another format, or that the files belong to different logs.
+ */
+public final class ArchiveCheck {
+    /** A running node may delete its oldest files while they are checked. */
+    private static final int ATTEMPTS = 3;
+
+    private static final ArchiveOwner NO_OWNER = new ArchiveOwner(0, 0, "");
+
+    private final Disk disk;
+    private final Path folder;
+    private final LongConsumer progress;
+    private final List<String> problems = new ArrayList<>();
+
+    private ArchiveOwner owner = NO_OWNER;
+    private long bytes;
+    private long highestIndex;
+
+    private ArchiveCheck(final Disk disk, final Path folder, final LongConsumer progress) {
+        this.disk = disk;
+        this.folder = folder;
+        this.progress = progress;
+    }
+
+    /**
+     * Checks the folders of all nodes in an archive.
+     *
+     * @param archive the {@code archive.dir} of some nodes, or the folder of one node in it
+     * @param progress receives the number of bytes after each read
+     * @return one report for each node, at least one
+     * @throws IllegalArgumentException if the directory contains no archive
+     */
+    public static List<ArchiveReport> of(final Disk disk, final Path archive, final LongConsumer progress) {
+        final List<Path> folders = new ArrayList<>(List.of(archive));
+        list(disk, archive).stream()
+                .filter(path -> ArchiveNames.isNodeFolder(path) && disk.isDirectory(path))
+                .forEach(folders::add);
+        folders.removeIf(folder -> filesOf(disk, folder).isEmpty());
+        if (folders.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "no archive in this folder: path=" + archive + "; name the archive.dir of a node, or a backup");
+        }
+        return folders.stream().map(folder -> ofNode(disk, folder, progress)).toList();
+    }
+
+    private static ArchiveReport ofNode(final Disk disk, final Path folder, final LongConsumer progress) {
+        for (int attempt = 1; ; attempt++) {
+            final List<Path> files = filesOf(disk, folder);
+            final ArchiveReport report = new ArchiveCheck(disk, folder, progress).check(files);
+            if (report.problems().isEmpty()
+                    || attempt == ATTEMPTS
+                    || files.stream().allMatch(disk::exists)) {
+                return report;
+            }
+        }
+    }
+
+    /**
+     * Passes the marks and entries in the folder of a node to the consumers. It leaves out damaged parts, and may repeat entries. So the consumer
+     * must accept only the next index.
+     *
+     * @param fromIndex files that end before this index are skipped
+     * @param isDone asked before each file
+     */
+    public static void forEachEntry(
+            final Disk disk,
+            final Path folder,
+            final long fromIndex,
+            final BooleanSupplier isDone,
+            final Consumer<TimeMark> marks,
+            final EntryConsumer entries) {
+        final FrameReader reader = new FrameReader();
+        final ArchiveCheck check = new ArchiveCheck(disk, folder, length -> {});
+        for (final Path path : filesOf(disk, folder)) {
+            if (ArchiveNames.isEntries(path) && !isDone.getAsBoolean()) {
+                check.noteDamage(() -> {
+                    final EntryFile file = check.open(path);
+                    if (file.head().lastIndex() >= fromIndex) {
+                        file.read(disk, reader, marks, entries);
+                    }
+                });
+            }
+        }
+    }
+
+    private ArchiveReport check(final List<Path> files) {
+        final List<SnapshotFile> snapshots = new ArrayList<>();
+        files.stream().filter(ArchiveNames::isSnapshot).forEach(path -> noteDamage(() -> snapshots.add(verify(path))));
+        snapshots.sort(
+                (one, other) -> Long.compare(one.head().index(), other.head().index()));
+        final SpanFinder finder = new SpanFinder(snapshots, problems::add);
+        final FrameReader reader = new FrameReader();
+        files.stream().filter(ArchiveNames::isEntries).forEach(path -> noteDamage(() -> scan(path, reader, finder)));
+        final List<ArchiveSpan> spans = finder.spans();
+        for (int i = 1; i < spans.size(); i++) {
+            problems.add("gap: the states between index " + spans.get(i - 1).lastIndex() + " and "
+                    + spans.get(i).firstIndex()
+                    + " cannot be restored; for these times, use the archive of another node");
+        }
+        final long lastIndex = spans.isEmpty() ? 0 : spans.get(spans.size() - 1).lastIndex();
+        if (highestIndex > lastIndex) {
+            problems.add("gap: the states after index " + lastIndex + " cannot be restored, although the archive has"
+                    + " had entries up to " + highestIndex + "; for these times, use the archive of another node");
+        }
+        return new ArchiveReport(folder, owner, spans, problems, highestIndex, bytes);
+    }
+
+    private SnapshotFile verify(final Path path) {
+        final SnapshotFile snapshot = SnapshotCopy.verify(disk, path, progress);
+        noteOwner(path, new ArchiveOwner(snapshot.head().writer().clusterId(), 0, ""));
+        bytes += snapshot.length();
+        return snapshot;
+    }
+
+    private void scan(final Path path, final FrameReader reader, final SpanFinder finder) {
+        // If the head is damaged, the name is all that is known about the entries.
+        final long knownIndex = highestIndex;
+        highestIndex = Math.max(knownIndex, ArchiveNames.indexOf(path));
+        final EntryFile file = open(path);
+        final EntryFileHead head = file.head();
+        noteOwner(path, head.owner());
+        bytes += head.lengthBytes();
+        highestIndex = Math.max(knownIndex, head.lastIndex());
+        finder.onFile(head);
+        file.read(disk, reader, finder::onMark, finder);
+        finder.onFileEnd(head);
+        progress.accept(head.lengthBytes());
+    }
+
+    private EntryFile open(final Path path) {
+        try {
+            return EntryFile.open(disk, path);
+        } catch (final IOException e) {
+            throw Damage.unreadable(path, e);
+        }
+    }
+
+    private void noteOwner(final Path file, final ArchiveOwner found) {
+        if (!owner.equals(NO_OWNER) && found.differsFrom(owner)) {
+            throw new StorageException("the folder contains files of different logs: file=" + file + ", expected="
+                    + owner + ", found=" + found + "; move the files of one log away");
+        }
+        owner = new ArchiveOwner(
+                found.clusterId(), found.origin() == 0 ? owner.origin() : found.origin(), found.stateMachine());
+    }
+
+    private void noteDamage(final Runnable reading) {
+        try {
+            reading.run();
+        } catch (final StorageException e) {
+            if (!e.isDamage() && !(e.getCause() instanceof IOException)) {
+                throw e;
+            }
+            problems.add(
+                    e.isDamage()
+                            ? e.finding() + "; move this file away, so that the node continues without it"
+                            : e.finding());
+        }
+    }
+
+    private static List<Path> filesOf(final Disk disk, final Path folder) {
+        return list(disk, folder).stream()
+                .filter(path -> ArchiveNames.isEntries(path) || ArchiveNames.isSnapshot(path))
+                .toList();
+    }
+
+    private static List<Path> list(final Disk disk, final Path folder) {
+        try {
+            return disk.list(folder);
+        } catch (final IOException e) {
+            throw StorageException.of("archive cannot be listed", folder, e);
+        }
+    }
+}

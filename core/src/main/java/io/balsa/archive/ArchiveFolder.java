@@ -1,0 +1,211 @@
+package io.balsa.archive;
+
+import io.balsa.disk.Disk;
+import io.balsa.disk.DiskLock;
+import io.balsa.disk.StorageException;
+import io.balsa.snapshot.SnapshotCopy;
+import io.balsa.snapshot.SnapshotFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The locked folder of a node in the archive. It knows the files by their heads, and ignores those with a damaged head.
+ *
+ * <p>Threading: one owner; blocks for the disk.
+ */
+final class ArchiveFolder implements AutoCloseable {
+    private final Disk disk;
+    private final Path path;
+    private final DiskLock lock;
+    private final NavigableMap<Path, EntryFile> entries = new TreeMap<>();
+    private final NavigableMap<Path, SnapshotFile> snapshots = new TreeMap<>();
+
+    /**
+     * Opens the folder, and creates it if necessary. The directory above it is never created. If it is missing because a disk is not mounted,
+     * the archive would fill another disk, perhaps that of the log.
+     */
+    ArchiveFolder(final Disk disk, final ArchiveConfig config) throws IOException {
+        if (!disk.isDirectory(config.directory())) {
+            throw new StorageException(
+                    "no such directory: archive.dir=" + config.directory() + "; create it, or mount its disk");
+        }
+        this.disk = disk;
+        path = ArchiveNames.nodeFolder(config.directory(), config.nodeId());
+        disk.createDirectory(path);
+        // An earlier process may have ended before it synced these names.
+        disk.syncDirectory(config.directory());
+        disk.syncDirectory(path);
+        lock = disk.lock(
+                path.resolve("lock"), Long.toString(ProcessHandle.current().pid()));
+    }
+
+    /** Finds the files that were added or deleted by others, such as an operator. */
+    void refresh() throws IOException {
+        final Set<Path> files = new HashSet<>(disk.list(path));
+        entries.keySet().retainAll(files);
+        snapshots.keySet().retainAll(files);
+        for (final Path file : files) {
+            try {
+                if (!entries.containsKey(file) && !snapshots.containsKey(file)) {
+                    find(file);
+                }
+            } catch (final StorageException e) {
+                if (!e.isDamage()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private void find(final Path file) throws IOException {
+        if (ArchiveNames.isUnfinished(file)) {
+            disk.delete(file);
+        } else if (ArchiveNames.isSnapshot(file)) {
+            snapshots.put(file, SnapshotCopy.describe(disk, file));
+        } else if (ArchiveNames.isEntries(file)) {
+            final EntryFile found = EntryFile.open(disk, file);
+            if (found.hasItsLength(disk)) {
+                note(found);
+            }
+        }
+    }
+
+    /**
+     * Returns whether the files belong to the log of the node. False while the node does not know its origin, but the files have one.
+     *
+     * @throws StorageException if they belong to another log
+     */
+    boolean belongsTo(final ArchiveOwner node) {
+        final List<ArchiveOwner> owners = Stream.concat(
+                        entries.values().stream().map(file -> file.head().owner()),
+                        snapshots.values().stream()
+                                .map(file ->
+                                        new ArchiveOwner(file.head().writer().clusterId(), 0, "")))
+                .distinct()
+                .toList();
+        for (final ArchiveOwner owner : owners) {
+            if (owner.differsFrom(node)) {
+                throw foreign("expected=" + node + ", found=" + owner);
+            }
+        }
+        return node.origin() != 0 || owners.stream().allMatch(owner -> owner.origin() == 0);
+    }
+
+    /** Returns the error for a folder with the files of another log. */
+    StorageException foreign(final String difference) {
+        return new StorageException("the archive contains another log: folder=" + path + ", " + difference
+                + "; move this folder away, or set another archive.dir");
+    }
+
+    boolean isEmpty() {
+        return snapshots.isEmpty()
+                && entries.values().stream().allMatch(file -> file.head().lengthBytes() == EntryFileHead.LENGTH);
+    }
+
+    /** Returns the index of the newest base. */
+    long baseIndex() {
+        final Map.Entry<Path, SnapshotFile> newest = snapshots.lastEntry();
+        return newest == null ? 0 : newest.getValue().head().index();
+    }
+
+    /** Returns the file at the end of the newest span, or null if no file continues the newest base. */
+    @Nullable
+    EntryFile lastFile() {
+        EntryFile last = null;
+        long index = baseIndex();
+        for (final EntryFile file : entries.values()) {
+            if (file.head().firstIndex() <= index + 1 && file.head().lastIndex() >= index) {
+                last = file;
+                index = file.head().lastIndex();
+            }
+        }
+        return last;
+    }
+
+    /** Returns the last index of the newest span. */
+    long lastIndex() {
+        final EntryFile last = lastFile();
+        return last == null ? baseIndex() : last.head().lastIndex();
+    }
+
+    /** Returns the length of the files with entries after the newest base, in bytes. */
+    long bytesAfterBase() {
+        final long baseIndex = baseIndex();
+        return entries.values().stream()
+                .filter(file -> file.head().lastIndex() > baseIndex)
+                .mapToLong(file -> file.head().lengthBytes())
+                .sum();
+    }
+
+    /** Returns the length of all files in bytes. */
+    long bytes() {
+        return entries.values().stream()
+                        .mapToLong(file -> file.head().lengthBytes())
+                        .sum()
+                + snapshots.values().stream().mapToLong(SnapshotFile::length).sum();
+    }
+
+    /** Records the new head of a file. */
+    void note(final EntryFile file) {
+        entries.put(file.path(), file);
+    }
+
+    /** Returns the file that begins with the first index of a head, and creates it with this head if necessary. */
+    EntryFile begin(final EntryFileHead head) throws IOException {
+        final EntryFile existing = entries.get(ArchiveNames.entries(path, head.firstIndex()));
+        final EntryFile file = existing == null ? EntryFileWriter.create(disk, path, head) : existing;
+        note(file);
+        return file;
+    }
+
+    /** Copies a snapshot of the node that is newer than the newest base. */
+    void add(final SnapshotFile snapshot, final LongConsumer progress) throws IOException {
+        final long freeBytes = disk.freeBytes(path).getAsLong();
+        if (freeBytes < snapshot.length()) {
+            // An attempt would take the space for entries, and for the archives of other nodes.
+            throw new StorageException("no space for a snapshot: folder=" + path + ", needed bytes=" + snapshot.length()
+                    + ", free bytes=" + freeBytes + "; free space there, or lower archive.bytes");
+        }
+        final Path copy = ArchiveNames.snapshot(path, snapshot.head().index());
+        if (disk.exists(copy)) {
+            // The file is damaged. Otherwise it would be the newest base.
+            disk.delete(copy);
+        }
+        snapshots.put(copy, SnapshotCopy.copy(disk, snapshot.path(), copy, progress));
+    }
+
+    /** Deletes everything before one snapshot after the other, until the rest fits. */
+    void shrinkTo(final long maxBytes) throws IOException {
+        for (final SnapshotFile base : new ArrayList<>(snapshots.values())) {
+            if (bytes() <= maxBytes) {
+                return;
+            }
+            // Older snapshots go first. Without the entries after them, they would look like the start of a gap.
+            final List<Path> older =
+                    new ArrayList<>(snapshots.headMap(base.path()).keySet());
+            entries.values().stream()
+                    .filter(file -> file.head().lastIndex() < base.head().index())
+                    .forEach(file -> older.add(file.path()));
+            for (final Path file : older) {
+                disk.deleteInPieces(file);
+                snapshots.remove(file);
+                entries.remove(file);
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

@@ -1,0 +1,29 @@
+package io.balsa.archive;
+
+import io.balsa.codec.sbe.storage.ArchiveHeadEncoder;
+import io.balsa.log.Origin;
+
+/**
+ * Identifies the log in an archive.
+ *
+ * @param clusterId id of the cluster
+ * @param origin number of the log's {@link Origin}, 0 if not known
+ * @param stateMachine name of the state machine's class, empty if not known
+ */
+public record ArchiveOwner(long clusterId, long origin, String stateMachine) {
+    /** Shortens the name to the space in a file. */
+    public ArchiveOwner {
+        stateMachine =
+                stateMachine.substring(0, Math.min(stateMachine.length(), ArchiveHeadEncoder.stateMachineLength()));
+    }
+
+    /** Returns whether the other one is certainly a different log. */
+    public boolean differsFrom(final ArchiveOwner other) {
+        return clusterId != other.clusterId || (origin != 0 && other.origin != 0 && origin != other.origin);
+    }
+
+    @Override
+    public String toString() {
+        return "cluster " + clusterId + " with origin " + Origin.text(origin);
+    }
+}

@@ -1,0 +1,28 @@
+package io.balsa.archive;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * What {@link ArchiveCheck} has found in the folder of one node.
+ *
+ * @param folder the folder
+ * @param owner the log in it; its cluster id is 0 if no file can be read
+ * @param spans the states that can be restored, oldest first
+ * @param problems one line for each damaged file and each gap
+ * @param highestIndex highest index that the folder is known to have had; after the last span if entries are damaged or lack a base
+ * @param bytes length of the files
+ */
+public record ArchiveReport(
+        Path folder,
+        ArchiveOwner owner,
+        List<ArchiveSpan> spans,
+        List<String> problems,
+        long highestIndex,
+        long bytes) {
+    /** Copies the lists. */
+    public ArchiveReport {
+        spans = List.copyOf(spans);
+        problems = List.copyOf(problems);
+    }
+}

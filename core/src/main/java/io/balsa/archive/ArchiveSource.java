@@ -1,0 +1,26 @@
+package io.balsa.archive;
+
+import io.balsa.snapshot.SnapshotFile;
+import org.jspecify.annotations.Nullable;
+
+/** The node, as its {@link Archiver} sees it. Times are milliseconds since 1970. Threading: called by the thread of the archiver. */
+public interface ArchiveSource {
+    /** Returns the identity of the log. Its origin is 0 until the node knows a committed one. */
+    ArchiveOwner owner();
+
+    /** Returns the index of the last applied entry. */
+    long appliedIndex();
+
+    /** Returns the time of this machine. */
+    long timeMs();
+
+    /** Returns the last time at which the node had applied everything that was committed, 0 if there was none since its start. */
+    long currentMs();
+
+    /** Returns the newest snapshot of the node, or null if there is none. */
+    @Nullable
+    SnapshotFile newestSnapshot();
+
+    /** Reports that the archive has continued with a snapshot, and lacks the entries from one index to another, inclusive. */
+    void onGap(long firstIndex, long lastIndex);
+}

@@ -1,0 +1,51 @@
+package io.balsa.archive;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A part of an archive without a gap: all states from the first base to the last entry. Times are milliseconds since 1970.
+ *
+ * @param bases at least one, oldest first
+ * @param lastIndex index of the last entry
+ * @param untilMs time until which the span has all committed entries, 0 if not known
+ * @param firstClockMs time in the first entry that sets the clock of the cluster, {@link Long#MAX_VALUE} if there is none
+ */
+public record ArchiveSpan(List<Base> bases, long lastIndex, long untilMs, long firstClockMs) {
+    /**
+     * A state from which entries can be replayed.
+     *
+     * @param snapshot its file, or null for the empty state
+     * @param index index of its last entry
+     * @param timeMs a time at which this entry existed, {@link Long#MAX_VALUE} if none is known
+     */
+    public record Base(@Nullable Path snapshot, long index, long timeMs) {}
+
+    /** Copies the list. */
+    public ArchiveSpan {
+        bases = List.copyOf(bases);
+    }
+
+    /** Returns the lowest index whose state the span contains. */
+    public long firstIndex() {
+        return Math.max(1, bases.get(0).index());
+    }
+
+    /** Returns the earliest time whose state the span contains. */
+    public long fromMs() {
+        return bases.get(0).timeMs();
+    }
+
+    /** Returns whether the span contains the state of any time. Otherwise, only an index can select a state. */
+    public boolean hasTimes() {
+        return fromMs() <= untilMs;
+    }
+
+    @Override
+    public String toString() {
+        final String times = Instant.ofEpochMilli(fromMs()) + " to " + Instant.ofEpochMilli(untilMs);
+        return (hasTimes() ? times + ", " : "") + "index " + firstIndex() + " to " + lastIndex;
+    }
+}

@@ -1,0 +1,142 @@
+package io.balsa.archive;
+
+import io.balsa.disk.Disk;
+import io.balsa.log.CommittedFrames;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies the applied entries of a node to the end of the newest span in its archive.
+ *
+ * <p>Threading: one owner; blocks for the disk. Errors: after an exception, the caller must close the copier.
+ */
+final class EntryCopier implements AutoCloseable {
+    /** Longer syncs would delay those of the log, if both are on the same disk. */
+    private static final long MOST_SYNC_BYTES = 4 << 20;
+    /** Without new entries, the head gets a new time this often. */
+    private static final long QUIET_MS = 500;
+
+    private final Disk disk;
+    private final ArchiveConfig config;
+    private final ArchiveFolder folder;
+    private final CommittedFrames log;
+    private final ArchiveSource node;
+
+    private @Nullable EntryFileWriter writer;
+    /** Last time at which the archive had everything that the cluster had committed, as far as the node knew. */
+    private long currentMs;
+
+    private long committedMs;
+
+    EntryCopier(
+            final Disk disk,
+            final ArchiveConfig config,
+            final ArchiveFolder folder,
+            final CommittedFrames log,
+            final ArchiveSource node) {
+        this.disk = disk;
+        this.config = config;
+        this.folder = folder;
+        this.log = log;
+        this.node = node;
+    }
+
+    /**
+     * Copies all entries that the node has applied by now.
+     *
+     * @return false if the log no longer has the next entry, or if the node is still behind its archive
+     */
+    boolean copy() throws IOException {
+        // In this order, the first time is true for the entries up to the index, and so is the second one.
+        final long newCurrentMs = node.currentMs();
+        final long appliedIndex = node.appliedIndex();
+        final long nowMs = node.timeMs();
+        if (appliedIndex == 0) {
+            return folder.isEmpty();
+        }
+        if (writer != null && writer.lastIndex() != folder.lastIndex()) {
+            // A snapshot was added after a gap, or a file was deleted.
+            close();
+        }
+        while (true) {
+            final EntryFileWriter file = writer == null ? resume(appliedIndex) : writer;
+            if (file == null || !fill(file, appliedIndex, nowMs)) {
+                return false;
+            }
+            if (file.lastIndex() == appliedIndex) {
+                currentMs = Math.max(currentMs, newCurrentMs);
+                if (file.uncommittedBytes() > 0 || currentMs - committedMs >= QUIET_MS) {
+                    commit(file);
+                }
+                return true;
+            }
+            commit(file);
+            close();
+        }
+    }
+
+    /** Appends entries up to an index, or until the file is complete. Returns false if the log does not have the next one. */
+    private boolean fill(final EntryFileWriter file, final long appliedIndex, final long nowMs) throws IOException {
+        boolean isMarked = false;
+        while (file.lastIndex() < appliedIndex && file.lengthBytes() < config.fileBytes()) {
+            final ByteBuffer frames = log.read(file.lastIndex() + 1, appliedIndex);
+            if (frames == null) {
+                if (isMarked) {
+                    commit(file);
+                }
+                return false;
+            }
+            if (!isMarked) {
+                file.mark(new TimeMark(currentMs, nowMs));
+                isMarked = true;
+            }
+            file.append(frames, log.lastIndex(), log.lastSeal());
+            if (file.uncommittedBytes() >= MOST_SYNC_BYTES) {
+                commit(file);
+            }
+        }
+        return true;
+    }
+
+    private void commit(final EntryFileWriter file) throws IOException {
+        folder.note(file.commit(node.owner(), currentMs - config.unnoticedMs()));
+        committedMs = currentMs;
+    }
+
+    /** Opens the file for the next entry. Returns null if the log cannot continue the archive now. */
+    private @Nullable EntryFileWriter resume(final long appliedIndex) throws IOException {
+        final EntryFile last = folder.lastFile();
+        final long lastIndex = folder.lastIndex();
+        if (lastIndex > appliedIndex || lastIndex + 1 < log.firstIndex()) {
+            return null;
+        }
+        final int lastSeal = last == null ? 0 : last.head().lastSeal();
+        if (lastSeal != 0 && log.read(lastIndex, lastIndex) != null && log.lastSeal() != lastSeal) {
+            // A cluster that does not sync can lose committed entries, and then commit others.
+            throw folder.foreign("different entry=" + lastIndex);
+        }
+        if (last != null) {
+            currentMs = Math.max(currentMs, last.head().completeMs());
+        }
+        final boolean hasRoom = last != null && last.head().lengthBytes() < config.fileBytes();
+        writer = new EntryFileWriter(disk, last != null && hasRoom ? last : beginAfter(lastIndex, lastSeal));
+        return writer;
+    }
+
+    /** Creates the file for the entries after an index, unless it exists. */
+    EntryFile beginAfter(final long index, final int seal) throws IOException {
+        return folder.begin(
+                new EntryFileHead(node.owner(), index + 1, index, seal, EntryFileHead.LENGTH, node.timeMs(), 0));
+    }
+
+    /** Closes the current file. The next {@link #copy} opens it again. */
+    @Override
+    public void close() throws IOException {
+        final EntryFileWriter file = writer;
+        writer = null;
+        if (file != null) {
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,55 @@
+/**
+ * The archive: a copy of a node's committed log, and snapshots from which it can be replayed. It restores the state of any moment.
+ *
+ * <pre>
+ *   Archiver          keeps the archive of a running node; decides when to copy a snapshot, and handles failures
+ *     EntryCopier     copies new entries, with an EntryFileWriter
+ *     ArchiveFolder   knows the files, rejects those of another cluster, and deletes the oldest ones
+ *   ArchiveCheck      reads all files, and describes them in an ArchiveReport with its ArchiveSpans
+ *   EntryFile, EntryFileHead, TimeMark    define the bytes of a file with entries
+ * </pre>
+ *
+ * <h2>Terms</h2>
+ *
+ * <ul>
+ *   <li>A <em>base</em> is a state from which entries can be replayed: a snapshot, or the empty state before the first entry.
+ *   <li>A <em>span</em> is a base and all entries that follow it without a gap. The archive can restore each state in a span.
+ * </ul>
+ *
+ * <h2>Files</h2>
+ *
+ * <pre>
+ *   node-1/                               each node has its own folder, so all nodes can use the same mount
+ *     00000000000000004711.snapshot       a snapshot of the node, unchanged; the name contains its index
+ *     00000000000000004712.entries        the name contains the index of the first entry
+ *     lock
+ *
+ *   0       512                                                 lengthBytes
+ *   +-------+------+-------+-------+-- ... --+------+-------+-----------+
+ *   | head  | mark | entry | entry |         | mark | entry | ignored   |
+ *   +-------+------+-------+-------+-- ... --+------+-------+-----------+
+ * </pre>
+ *
+ * <p>The archive contains entries instead of whole segments. A segment may end with entries that were never committed, and the last segment of
+ * a quiet cluster is not complete for a long time.
+ *
+ * <h2>Crashes</h2>
+ *
+ * <p>A file gets its name when its head is durable. Entries are synced before the head counts them, and the head is one sector. So every byte up
+ * to {@code lengthBytes} is valid after any crash, and anything else is damage. The node copies the rest again from its log.
+ *
+ * <h2>Time</h2>
+ *
+ * <p>If the state machine uses the clock of the cluster, the log itself contains the times. For other state machines, a mark before each batch
+ * says when the node has applied it. The head says until when the archive is complete. This distinguishes a quiet cluster from an archive that
+ * has stopped.
+ *
+ * <h2>The node never waits</h2>
+ *
+ * <p>The node deletes old entries whether the archive has them or not. If the archive then lacks entries, it continues with the newest snapshot,
+ * and has a gap. The same happens when a follower receives a snapshot instead of entries.
+ */
+@NullMarked
+package io.balsa.archive;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,86 @@
+package io.balsa.kv.tools;
+
+import io.balsa.archive.ArchiveReport;
+import io.balsa.disk.Disk;
+import io.balsa.kv.KvStateMachine;
+import io.balsa.node.ArchiveBackup;
+import io.balsa.node.NodeRestore;
+import io.balsa.node.ReplayedState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns a moment in an archive of the key-value store into a temporary backup, for {@link ClusterRestore}.
+ *
+ * <p>Threading: one owner; blocks on the disk.
+ */
+final class ArchiveRestore {
+    private static final String TEMPORARY = ".restoring-backup";
+
+    private final Disk disk;
+    private final ArchiveBackup archive;
+
+    /**
+     * Reads the archive.
+     *
+     * @param clusterId id of the new cluster
+     * @throws IllegalArgumentException when the id is that of the old cluster, or the archive is that of another state machine
+     */
+    ArchiveRestore(final Disk disk, final Path directory, final long clusterId, final LongConsumer progress) {
+        this.disk = disk;
+        archive = ArchiveBackup.of(disk, directory, progress);
+        for (final ArchiveReport node : archive.nodes()) {
+            NodeRestore.requireNewCluster(node.owner().clusterId(), clusterId);
+            final String stateMachine = node.owner().stateMachine();
+            if (!stateMachine.isEmpty() && !stateMachine.equals(KvStateMachine.class.getName())) {
+                throw new IllegalArgumentException("not an archive of the key-value store: state machine="
+                        + stateMachine + "; create a backup with " + ArchiveBackup.class.getName()
+                        + ", and restore that file");
+            }
+        }
+    }
+
+    /**
+     * Writes the backup, passes it to an action, and deletes it. Without a time and an index, it has the newest state.
+     *
+     * @param place folder of the new cluster; the backup is written next to it
+     */
+    <T> T withBackup(
+            final @Nullable Instant time,
+            final @Nullable Long index,
+            final Path place,
+            final Function<Path, T> action) {
+        final Path backup = place.resolveSibling(place.getFileName() + TEMPORARY);
+        if (disk.isTaken(backup)) {
+            throw new ClusterException(
+                    "an earlier restore did not finish: file=" + backup + "; delete it and try again");
+        }
+        try (ReplayedState state = replay(time, index)) {
+            state.write(backup);
+        }
+        try {
+            return action.apply(backup);
+        } finally {
+            delete(backup);
+        }
+    }
+
+    private ReplayedState replay(final @Nullable Instant time, final @Nullable Long index) {
+        if (time != null) {
+            return archive.atTime(KvStateMachine::new, time);
+        }
+        return index == null ? archive.newest(KvStateMachine::new) : archive.atIndex(KvStateMachine::new, index);
+    }
+
+    private void delete(final Path backup) {
+        try {
+            disk.delete(backup);
+        } catch (final IOException e) {
+            throw new ClusterException("a temporary file cannot be deleted: file=" + backup + ", cause=" + e, e);
+        }
+    }
+}

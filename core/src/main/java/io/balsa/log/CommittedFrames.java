@@ -1,0 +1,112 @@
+package io.balsa.log;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.disk.Damage;
+import io.balsa.disk.Disk;
+import io.balsa.disk.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads applied entries from the files of an open log, for a thread that the log must never wait for.
+ *
+ * <p>Unlike a {@link LogCursor}, it pins no segment, and has a file open only during a call. So the log can reuse its files, be replaced or be
+ * closed at any time, and an error here does not stop it.
+ *
+ * <p>The caller must know that an entry is applied before it asks for it. In the other order, it could get an entry that was never committed,
+ * and that another leader or a snapshot has replaced in the meantime.
+ *
+ * <p>Threading: one owner, on any thread. Ownership: the frames are borrowed until the next {@link #read}.
+ */
+public final class CommittedFrames {
+    private final Disk disk;
+    private final SegmentedLog log;
+    private final FrameReader reader = new FrameReader();
+
+    /** The entry at {@link #nextIndex} begins at {@link #nextOffset} of this segment, unless the segment ends there. */
+    private @Nullable LogSegment segment;
+
+    private long nextIndex;
+    private int nextOffset;
+    private int lastSeal;
+
+    /** Creates a reader. */
+    public CommittedFrames(final Disk disk, final SegmentedLog log) {
+        this.disk = disk;
+        this.log = log;
+    }
+
+    /** Returns the index of the oldest entry in the log. */
+    public long firstIndex() {
+        return log.firstIndex();
+    }
+
+    /**
+     * Reads one or more consecutive entries.
+     *
+     * @param fromIndex the first one
+     * @param appliedIndex the last one that may be read, at least {@code fromIndex}
+     * @return their frames, or null if the first entry is no longer in the log, or not yet in a file
+     * @throws io.balsa.disk.StorageException if the first entry is damaged
+     */
+    public @Nullable ByteBuffer read(final long fromIndex, final long appliedIndex) throws IOException {
+        final LogSegment holder = log.segments().holding(fromIndex);
+        if (fromIndex < holder.firstIndex()) {
+            return null;
+        }
+        if (!holder.equals(segment) || fromIndex < nextIndex) {
+            segment = holder;
+            nextIndex = holder.firstIndex();
+            nextOffset = SegmentLayout.FRAMES_OFFSET;
+        }
+        final int end = holder.written();
+        ByteBuffer frames = null;
+        try (DiskFile file = disk.openToRead(holder.path())) {
+            boolean isIntact = true;
+            while (isIntact && frames == null && nextOffset < end) {
+                final int offset = nextOffset;
+                frames = take(reader.read(file, offset, end), fromIndex, appliedIndex);
+                isIntact = nextOffset > offset;
+            }
+            if (!isIntact && isInLog(holder)) {
+                throw Damage.at(
+                        holder.path(), nextOffset, "entry " + nextIndex, SegmentScan.describe(reader.buffer(), 0));
+            }
+        } catch (final IOException e) {
+            if (isInLog(holder)) {
+                throw e;
+            }
+        }
+        // Check this after the read: the log reuses a file only after it has removed the segment.
+        return isInLog(holder) ? frames : null;
+    }
+
+    private boolean isInLog(final LogSegment holder) {
+        return holder.sequence() >= log.segments().first().sequence();
+    }
+
+    /** Moves over the frames that were read, up to the applied entry. Returns those from an index on, or null for none. */
+    private @Nullable ByteBuffer take(final int length, final long fromIndex, final long appliedIndex) {
+        int from = 0;
+        int to = 0;
+        while (to < length && nextIndex <= appliedIndex && EntryFrame.index(reader.buffer(), to) == nextIndex) {
+            lastSeal = EntryFrame.seal(reader.buffer(), to);
+            to = reader.next(to);
+            from = nextIndex < fromIndex ? to : from;
+            nextIndex++;
+        }
+        nextOffset += to;
+        return to > from ? reader.bytes(from, to) : null;
+    }
+
+    /** Returns the index of the last entry that {@link #read} has returned. */
+    public long lastIndex() {
+        return nextIndex - 1;
+    }
+
+    /** Returns the checksum of that entry. */
+    public int lastSeal() {
+        return lastSeal;
+    }
+}

@@ -1,0 +1,201 @@
+package io.balsa.node;
+
+import io.balsa.archive.ArchiveConfig;
+import io.balsa.archive.ArchiveOwner;
+import io.balsa.archive.ArchiveSource;
+import io.balsa.archive.Archiver;
+import io.balsa.log.CommittedFrames;
+import io.balsa.log.LogOrigin;
+import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotStore;
+import io.balsa.statemachine.StateMachine;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.concurrent.Agent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the {@link Archiver} of a node, if it has an {@code archive.dir}.
+ *
+ * <p>Threading: the archiver has a thread of its own in every {@link ThreadingMode}, because its disk may hang. For the same reason, another
+ * thread reports its state: the one that runs this agent. Any thread may read the metrics.
+ */
+final class NodeArchive implements Agent, AutoCloseable {
+    /** The event log reports an archive that is behind by this time. */
+    static final long BEHIND_NS = 30_000_000_000L;
+    /** An archive counts as up to date if it is behind by less than this time. */
+    private static final long CURRENT_NS = 1_000_000_000L;
+    /** A node that closes waits this long for the last entries. */
+    private static final long CLOSE_MS = 3_000;
+
+    private final int nodeId;
+    private final @Nullable Running running;
+    private final AtomicLong gapCount = new AtomicLong();
+    private volatile boolean isClosing;
+    private State reported = State.STARTING;
+
+    /** Starts the thread. It does not wait for the archive, and does not fail because of it. */
+    NodeArchive(
+            final Environment environment,
+            final NodeConfig config,
+            final NodeRecovery recovery,
+            final LogOrigin origin,
+            final NodeStatus status,
+            final StateMachine stateMachine) {
+        nodeId = config.nodeId();
+        final Path directory = config.archiveDirectory();
+        if (directory == null) {
+            running = null;
+            return;
+        }
+        // A follower notices the loss of its leader within two election timeouts, and so does a leader that is cut off.
+        final long unnoticedMs = 2 * config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS);
+        final ArchiveConfig settings = new ArchiveConfig(
+                directory.toAbsolutePath(), nodeId, config.get(NodeSetting.ARCHIVE_BYTES), unnoticedMs);
+        final Source source = new Source(
+                environment,
+                config,
+                origin,
+                status,
+                recovery.snapshots(),
+                stateMachine.getClass().getName(),
+                gapCount);
+        final CommittedFrames log = new CommittedFrames(environment.disk(), recovery.log());
+        final Archiver archiver = new Archiver(environment.disk(), settings, log, source, environment.clock());
+        running =
+                new Running(settings.directory(), archiver, new Thread(() -> run(archiver), "balsa-archive-" + nodeId));
+        running.thread().setDaemon(true);
+        running.thread().start();
+    }
+
+    private void run(final Archiver archiver) {
+        try (archiver) {
+            while (!isClosing) {
+                archiver.doWork();
+                LockSupport.parkNanos(Archiver.INTERVAL_NS);
+                // An interrupt would close each file at once.
+                Thread.interrupted();
+            }
+            archiver.doWork();
+        }
+    }
+
+    @Override
+    public String roleName() {
+        return "archive-watch";
+    }
+
+    /** Writes a line to the event log when the state of the archive changes. */
+    @Override
+    public int doWork() {
+        if (running == null) {
+            return 0;
+        }
+        final String failure = running.archiver().failure();
+        final long lagNs = lagNs();
+        if (failure != null) {
+            if (changesTo(State.FAILED)) {
+                NodeEvents.archiveFailed(nodeId, failure);
+            }
+        } else if (lagNs >= BEHIND_NS) {
+            if (changesTo(State.BEHIND)) {
+                NodeEvents.archiveBehind(nodeId, running.directory(), TimeUnit.NANOSECONDS.toSeconds(lagNs));
+            }
+        } else if (lagNs < CURRENT_NS && bytes() > 0 && changesTo(State.CURRENT)) {
+            NodeEvents.archiveCurrent(nodeId, running.directory());
+        }
+        return 0;
+    }
+
+    private boolean changesTo(final State state) {
+        final boolean isChange = reported != state;
+        reported = state;
+        return isChange;
+    }
+
+    boolean hasFailed() {
+        return running != null && running.archiver().failure() != null;
+    }
+
+    long lagNs() {
+        return running == null ? 0 : running.archiver().lagNs();
+    }
+
+    long bytes() {
+        return running == null ? 0 : running.archiver().bytes();
+    }
+
+    long gapCount() {
+        return gapCount.get();
+    }
+
+    /** Copies the last entries. If that takes too long, the thread ends later by itself: it shares no memory or file with the log. */
+    @Override
+    public void close() {
+        if (running == null) {
+            return;
+        }
+        running.archiver().cancelSnapshots();
+        isClosing = true;
+        LockSupport.unpark(running.thread());
+        try {
+            running.thread().join(CLOSE_MS);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private enum State {
+        STARTING,
+        CURRENT,
+        BEHIND,
+        FAILED
+    }
+
+    private record Running(Path directory, Archiver archiver, Thread thread) {}
+
+    private record Source(
+            Environment environment,
+            NodeConfig config,
+            LogOrigin origin,
+            NodeStatus status,
+            SnapshotStore snapshots,
+            String stateMachine,
+            AtomicLong gapCount)
+            implements ArchiveSource {
+        @Override
+        public ArchiveOwner owner() {
+            return new ArchiveOwner(config.clusterId(), origin.committedNumber(), stateMachine);
+        }
+
+        @Override
+        public long appliedIndex() {
+            return status.appliedIndex();
+        }
+
+        @Override
+        public long timeMs() {
+            return environment.timeMs();
+        }
+
+        @Override
+        public long currentMs() {
+            return status.isUpToDate(Long.MAX_VALUE)
+                    ? timeMs() - TimeUnit.NANOSECONDS.toMillis(status.stateAgeNs())
+                    : 0;
+        }
+
+        @Override
+        public @Nullable SnapshotFile newestSnapshot() {
+            return snapshots.latest();
+        }
+
+        @Override
+        public void onGap(final long firstIndex, final long lastIndex) {
+            gapCount.incrementAndGet();
+            NodeEvents.archiveGap(config.nodeId(), firstIndex, lastIndex);
+        }
+    }
+}
