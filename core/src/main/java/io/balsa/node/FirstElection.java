@@ -42,7 +42,7 @@ final class FirstElection {
     /**
      * Creates it for a node that starts.
      *
-     * @param nodeIds returns the ids of this node and its peers; another array after each change
+     * @param nodeIds returns the ids of this node and its peers, sorted; another array after each change
      * @param isConnected returns whether a node is connected and has sent its first message
      * @param hasLog returns whether a node has said that its log has committed entries
      */
@@ -62,19 +62,19 @@ final class FirstElection {
         lookForLaterMembers(raft);
     }
 
-    /** Starts the delay when the first later member becomes known. */
+    /** Starts the delay whenever another later member becomes known. */
     private void lookForLaterMembers(final Raft raft) {
         if (nodeIds.get() == seenIds) {
             return;
         }
-        final boolean knewNone = laterIds.length == 0;
+        final int[] before = laterIds;
         seenIds = nodeIds.get();
         laterIds = Arrays.stream(seenIds)
                 .filter(memberId -> Arrays.binarySearch(firstIds, memberId) < 0)
                 .toArray();
-        final boolean mayElectItself =
-                raft.status().isPromotable() && raft.term() == 0 && raft.lastIndex() == 0 && laterIds.length > 0;
-        if (mayElectItself && knewNone && !isLeaderAwaited) {
+        final boolean isAnyNew = Arrays.stream(laterIds).anyMatch(laterId -> Arrays.binarySearch(before, laterId) < 0);
+        final boolean mayElectItself = raft.status().isPromotable() && raft.term() == 0 && raft.lastIndex() == 0;
+        if (mayElectItself && isAnyNew && !isLeaderAwaited) {
             ticksLeft = waitTicks;
             // Otherwise, the election could start in the last tick of the delay, just before the check for logs.
             setTimeout(raft, ticksLeft + 1);

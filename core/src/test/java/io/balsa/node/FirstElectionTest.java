@@ -101,6 +101,19 @@ class FirstElectionTest {
     }
 
     @Test
+    void shouldStartNoNewClusterWhenAMemberWithALogIntroducesItselfAfterAnEmptyOne() {
+        final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
+        nodeIds = new int[] {1, 2};
+        final FirstElection election = new FirstElection(config, raft, () -> nodeIds, id -> true, id -> id == 3);
+        tick(raft, election, 2);
+
+        nodeIds = new int[] {1, 2, 3};
+        tick(raft, election, 100 * waitTicks);
+
+        assertThat(raft.role()).isEqualTo(Role.FOLLOWER);
+    }
+
+    @Test
     void shouldNotWaitWhenTheNodeHasData() {
         final TermTable terms = new TermTable();
         terms.append(1, 1);

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Only the node with the higher id sends a Hello. A node that announces its address also sends Introductions while it has no connection:
- * instead of a Hello if it has the lower id, and otherwise before each Hello. The member can then connect, or accept the Hello.
+ * instead of a Hello if it has the lower id, and otherwise directly before each Hello. The member can then connect, or accept the Hello.
+ * So a member that has lost its disk hears of this node with the first attempt that reaches it.
  *
  * <p>Threading: the transport's thread.
  */
@@ -70,6 +71,8 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private boolean isDueNow = true;
     /** Whether the current or last attempt is an Introduction. */
     private boolean isIntroducing;
+    /** Whether the last attempt has sent an Introduction, and a Hello must follow. */
+    private boolean isHelloNext;
 
     private long attempt;
     private long resumeAtNs;
@@ -78,8 +81,10 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private long limitNs;
 
     private @Nullable SocketChannel channel;
-    /** The last failure that was logged. A repeated failure is not logged again. */
-    private String reportedFailure = "";
+    /** The last failure of each kind of attempt. A repeated failure is not logged again, although the two kinds alternate. */
+    private String helloFailure = "";
+
+    private String introductionFailure = "";
 
     PeerDialer(
             final Selector selector,
@@ -109,6 +114,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
                 shutDown();
                 phase = Phase.PAUSED;
                 isDueNow = true;
+                isHelloNext = false;
             }
         }
     }
@@ -128,7 +134,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
                 return 0;
             case FAILED:
                 lookup.onFailed(address(), nowNs);
-                resumeAtNs = nowNs + backoff.nextPauseNs();
+                resumeAtNs = nowNs + (isHelloNext ? 0 : backoff.nextPauseNs());
                 phase = Phase.PAUSED;
                 return 1;
             case PAUSED:
@@ -185,7 +191,8 @@ final class PeerDialer implements Consumer<SelectionKey> {
             return 0;
         }
         isDueNow = false;
-        isIntroducing = needsIntroduction && !(sendsHello() && isIntroducing);
+        isIntroducing = needsIntroduction && !isHelloNext;
+        isHelloNext = false;
         phase = Phase.RESOLVING;
         return 1;
     }
@@ -232,6 +239,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
         if (message.hasRemaining()) {
             throw new IOException("a new connection did not accept " + message.limit() + " bytes");
         }
+        isHelloNext = isIntroducing && sendsHello();
         answer.clear();
         phase = Phase.GREETING;
         key.interestOps(SelectionKey.OP_READ);
@@ -288,7 +296,8 @@ final class PeerDialer implements Consumer<SelectionKey> {
         }
         channel = null;
         phase = Phase.ESTABLISHED;
-        reportedFailure = "";
+        helloFailure = "";
+        introductionFailure = "";
         link.open(current, key, welcome.version(), welcome.incarnation(), attempt);
     }
 
@@ -312,8 +321,13 @@ final class PeerDialer implements Consumer<SelectionKey> {
         shutDown();
         counters.increment(NetworkCounter.CONNECTS_FAILED);
         phase = Phase.FAILED;
-        if (!failure.equals(reportedFailure)) {
-            reportedFailure = failure;
+        final boolean isNew = !failure.equals(helloFailure) && !failure.equals(introductionFailure);
+        if (isIntroducing) {
+            introductionFailure = failure;
+        } else {
+            helloFailure = failure;
+        }
+        if (isNew) {
             LOGGER.log(
                     Level.WARNING,
                     "cannot connect, will keep trying: peer=" + peer.nodeId() + ", address=" + peer + ", reason="

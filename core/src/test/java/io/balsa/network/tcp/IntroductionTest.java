@@ -4,15 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.network.Announcement;
 import io.balsa.network.NetworkCounter;
+import io.balsa.network.PeerAddress;
 import io.balsa.network.ProtocolVersions;
+import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Ports;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node reports its address to node 2, which does not know it. */
 class IntroductionTest {
     private static final TcpSettings SETTINGS = TcpSettings.forMessagesUpTo(4096);
+
+    @RegisterExtension
+    private final CapturedLog log = new CapturedLog("io.balsa.network");
 
     private final RecordingHandler known = new RecordingHandler();
 
@@ -83,6 +90,34 @@ class IntroductionTest {
             TcpNode.await("refused", () -> newcomer.count(NetworkCounter.REFUSED_BY_PEER) > 0, member, newcomer);
 
             assertThat(known.events()).isEmpty();
+        }
+    }
+
+    /** A member that has lost its disk must hear of this node before its first election. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldIntroduceItselfFirstWhenAMemberComesBack(final int failures) {
+        final PeerAddress address = new PeerAddress(2, "127.0.0.1", Ports.free());
+        try (TcpNode newcomer = introduced(new TcpNode(3, SETTINGS, new RecordingHandler(), address), 3)) {
+            TcpNode.await("failed", () -> newcomer.count(NetworkCounter.CONNECTS_FAILED) == failures, newcomer);
+
+            try (TcpNode member = new TcpNode(2, SETTINGS, known)) {
+                newcomer.transport().setPeers(List.of(member.address()));
+                TcpNode.await("introduced", () -> !known.events().isEmpty(), member, newcomer);
+
+                assertThat(member.count(NetworkCounter.HANDSHAKES_REFUSED)).isZero();
+            }
+        }
+    }
+
+    @Test
+    void shouldLogEachReasonOnceWhenBothOfItsMessagesAreRejected() {
+        try (TcpNode member =
+                        new TcpNode(2, ProtocolVersions.upTo(ProtocolVersions.ANNOUNCEMENTS - 1), SETTINGS, known);
+                TcpNode newcomer = introduced(new TcpNode(3, SETTINGS, new RecordingHandler(), member.address()), 3)) {
+            TcpNode.await("refused", () -> newcomer.count(NetworkCounter.REFUSED_BY_PEER) > 4, member, newcomer);
+
+            assertThat(log.linesWith("cannot connect")).hasSize(2);
         }
     }
 
