@@ -208,7 +208,9 @@
         <field name="nonce" id="1" type="int64" description="Any number, repeated in the answer"/>
     </sbe:message>
 
-    <sbe:message name="Pong" id="14" description="Answer to Ping">
+    <sbe:message name="Pong" id="14"
+                 description="Answer to Ping. If the members have changed, the node also sends one after the next command, query or Ping, with the
+                              nonce 0 and a body like memberAddresses in ClientWelcome">
         <field name="nonce" id="1" type="int64"/>
     </sbe:message>
 

@@ -308,7 +308,8 @@ final class MemberConnection implements AutoCloseable {
             case ClientWelcomeDecoder.TEMPLATE_ID ->
                 phase == Phase.GREETING && onWelcome(header, buffer, offset, length);
             case LeaderChangeDecoder.TEMPLATE_ID -> phase != Phase.GREETING && onLeaderChange(header, buffer, offset);
-            case PongDecoder.TEMPLATE_ID -> true;
+            case PongDecoder.TEMPLATE_ID ->
+                onPong(buffer, offset + header.blockLength(), length - header.blockLength());
             default -> phase != Phase.GREETING && onAnswer(header, buffer, offset, length);
         };
     }
@@ -356,6 +357,16 @@ final class MemberConnection implements AutoCloseable {
                     "belongs to another cluster than the first node that served this client: clusterId="
                             + welcome.clusterId() + ", first=" + cluster.id(),
                     nowNs);
+        }
+        return true;
+    }
+
+    /** The body of a Pong names the members after they have changed. */
+    private boolean onPong(final DirectBuffer buffer, final int bodyOffset, final int bodyLength) {
+        if (bodyLength > 0 && wantsLeader) {
+            final String members = buffer.getStringWithoutLengthUtf8(bodyOffset, bodyLength);
+            search.onMembers(
+                    Objects.requireNonNull(address), MemberList.of(members).values());
         }
         return true;
     }

@@ -5,7 +5,7 @@ import io.balsa.link.MemberAddress;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the addresses of the other members, which a node sends with its welcome. */
+/** Reads the addresses of the other members, which a node sends with its welcome, and again after a change. */
 final class MemberList {
     private MemberList() {}
 
@@ -16,12 +16,16 @@ final class MemberList {
      * @param end offset of the end of the message
      */
     static SortedMap<Integer, MemberAddress> of(final ClientWelcomeDecoder welcome, final int end) {
-        final SortedMap<Integer, MemberAddress> members = new TreeMap<>();
         final int textOffset = welcome.limit() + ClientWelcomeDecoder.memberAddressesHeaderLength();
-        if (textOffset < end && textOffset + welcome.memberAddressesLength() <= end) {
-            for (final String member : welcome.memberAddresses().split(",", -1)) {
-                add(member, members);
-            }
+        final boolean hasList = textOffset < end && textOffset + welcome.memberAddressesLength() <= end;
+        return hasList ? of(welcome.memberAddresses()) : new TreeMap<>();
+    }
+
+    /** Returns the client addresses in a text by node id, and skips invalid ones. */
+    static SortedMap<Integer, MemberAddress> of(final String text) {
+        final SortedMap<Integer, MemberAddress> members = new TreeMap<>();
+        for (final String member : text.split(",", -1)) {
+            add(member, members);
         }
         return members;
     }

@@ -20,6 +20,7 @@ final class ClientAddresses {
     private final int nodeId;
     private volatile Map<Integer, String> byNode;
     private volatile String otherMembers = "";
+    private int listVersion;
 
     /** Starts with the addresses in the settings. Clients get a list of the members only after {@link #replace}. */
     ClientAddresses(final GatewayConfig config) {
@@ -37,7 +38,15 @@ final class ClientAddresses {
                 list = longer;
             }
         }
-        otherMembers = list;
+        if (!list.equals(otherMembers)) {
+            otherMembers = list;
+            listVersion++;
+        }
+    }
+
+    /** Returns a number that changes with {@link #otherMembers}. Only the gateway's thread may call this. */
+    int listVersion() {
+        return listVersion;
     }
 
     /** Returns the address of a node as {@code host:port}, or an empty text if it is not known. */

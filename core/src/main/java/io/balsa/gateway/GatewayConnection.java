@@ -75,6 +75,8 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     private String user = CertificateUser.NONE;
     private long sessionId;
     private long leadershipVersion;
+    /** The {@link ClientAddresses#listVersion} that the client has got. */
+    private int listVersion;
     /** Time when bytes were last read. If reading was paused, the time when it resumed. */
     private long lastReadNs;
     /**
@@ -273,6 +275,13 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         if (link instanceof SocketLink socket) {
             user = CertificateUser.of(socket.channel());
         }
+    }
+
+    /** Records that the client gets a list of the members. Returns false if it has this one already. */
+    boolean noteMemberList(final int version) {
+        final boolean isNew = version != listVersion;
+        listVersion = version;
+        return isNew;
     }
 
     /** Lets the client ask for the status, within the rest of the time for its hello. */

@@ -17,6 +17,7 @@ import io.balsa.codec.sbe.client.SessionOpenedEncoder;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.link.SendBuffer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 
 /**
@@ -29,6 +30,8 @@ import org.agrona.DirectBuffer;
  * <p>Threading: the gateway's thread. Ownership: bodies are borrowed and copied.
  */
 final class ReplyWriter {
+    private static final byte[] NO_BODY = {};
+
     private final GatewayConfig config;
     private final ClientAddresses addresses;
     private final ConnectionTable connections;
@@ -75,6 +78,7 @@ final class ReplyWriter {
                     .logOrigin(logOrigin)
                     .leaderAddress(addresses.of(leaderId))
                     .memberAddresses(addresses.otherMembers());
+            connection.noteMemberList(addresses.listVersion());
             commit(connection, welcome.limit() - at);
         }
     }
@@ -180,13 +184,28 @@ final class ReplyWriter {
         }
     }
 
+    /**
+     * Sends the members if they have changed since the client got them. The client may need them when this node fails. They travel in a Pong,
+     * because clients of the first release ignore it, but close the connection at an unknown message.
+     */
+    void changedMembers(final GatewayConnection connection) {
+        if (connection.noteMemberList(addresses.listVersion())) {
+            pong(connection, 0, addresses.otherMembers().getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
     void pong(final GatewayConnection connection, final long nonce) {
-        final int length = ClientFrame.HEAD_LENGTH + PongEncoder.BLOCK_LENGTH;
-        final int at = claim(connection, length);
+        pong(connection, nonce, NO_BODY);
+    }
+
+    private void pong(final GatewayConnection connection, final long nonce, final byte[] body) {
+        final int headLength = ClientFrame.HEAD_LENGTH + PongEncoder.BLOCK_LENGTH;
+        final int at = claim(connection, headLength + body.length);
         if (at != SendBuffer.FULL) {
             pong.wrapAndApplyHeader(connection.sendBuffer().buffer(), at + WireFrame.HEADER_LENGTH, header)
                     .nonce(nonce);
-            commit(connection, length);
+            connection.sendBuffer().buffer().putBytes(at + headLength, body);
+            commit(connection, headLength + body.length);
         }
     }
 

@@ -295,6 +295,7 @@ final class RequestDispatcher {
             return Verdict.BLOCKED;
         }
         counters.onCommand();
+        writer.changedMembers(connection);
         return Verdict.TAKEN;
     }
 
@@ -337,6 +338,7 @@ final class RequestDispatcher {
             return Verdict.BLOCKED;
         }
         counters.onQuery();
+        writer.changedMembers(connection);
         return Verdict.TAKEN;
     }
 
@@ -460,6 +462,7 @@ final class RequestDispatcher {
     private Verdict onPing(final GatewayConnection connection, final DirectBuffer buffer, final int offset) {
         ping.wrap(buffer, offset, PingDecoder.BLOCK_LENGTH, PingDecoder.SCHEMA_VERSION);
         writer.pong(connection, ping.nonce());
+        writer.changedMembers(connection);
         return Verdict.TAKEN;
     }
 
