@@ -116,7 +116,7 @@
     <sbe:message name="Announcement" id="8" sinceVersion="5" blockLength="288" description="Address that a node has announced">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="nodeId" id="2" type="int32" description="Id of the node with this address"/>
-        <field name="generation" id="3" type="int64" description="Increases with each new address of that node, from 1"/>
+        <field name="generation" id="3" type="int64" description="Increases with each new address of that node, from 1; 0 if it comes from the settings of a member"/>
         <field name="address" id="4" type="Address"/>
     </sbe:message>
     <sbe:message name="Introduction" id="9" sinceVersion="5" blockLength="304"

@@ -177,7 +177,7 @@
         <field name="memberId" id="5" type="int32" description="Node with this address"/>
         <field name="settingChecksum" id="6" type="int32"
                description="CRC32C of the entry of that node in the setting members when the record was written; 0 without an entry"/>
-        <field name="generation" id="7" type="int64" description="Increases with each new address of that node, from 1"/>
+        <field name="generation" id="7" type="int64" description="Increases with each new address of that node, from 1; 0 if it comes from the settings of a member"/>
         <field name="address" id="8" type="Address"/>
     </sbe:message>
 </sbe:messageSchema>

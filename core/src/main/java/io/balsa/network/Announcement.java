@@ -7,17 +7,20 @@ import java.nio.charset.StandardCharsets;
  * The address that a node has announced to the members of its cluster.
  *
  * @param nodeId id of the node with this address, from 1
- * @param generation increases with each new address of the node, from 1
+ * @param generation increases with each new address of the node, from 1; or {@link #FROM_SETTINGS}
  * @param address {@code host:peerPort:clientPort}, at most {@link #MAX_ADDRESS_BYTES}
  */
 public record Announcement(int nodeId, long generation, String address) {
+    /** Generation for a node that has announced nothing. The address comes from the settings of another member. */
+    public static final long FROM_SETTINGS = 0;
+
     /** Length of the longest address in UTF-8. It is enough for every host name that a name server accepts. */
     public static final int MAX_ADDRESS_BYTES = AnnouncementEncoder.addressLength();
 
     /** Returns whether the numbers are in their ranges and the address is not too long. The receiver checks its form. */
     public boolean isInRange() {
         return nodeId > 0
-                && generation > 0
+                && generation >= FROM_SETTINGS
                 && !PeerMessage.isOutOfRange(generation, 0, 0)
                 && address.getBytes(StandardCharsets.UTF_8).length <= MAX_ADDRESS_BYTES;
     }

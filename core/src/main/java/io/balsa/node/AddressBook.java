@@ -1,6 +1,7 @@
 package io.balsa.node;
 
 import io.balsa.network.Announcement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Each node decides its own address. It announces the address with a generation, and the highest generation is valid. So all members
  * that have exchanged their announcements know the same addresses, whatever the order of the messages was.
  *
+ * <p>A node that has joined may lack a member in its settings that announces nothing. So members also pass on the addresses in their settings,
+ * with the generation {@link Announcement#FROM_SETTINGS}. These never replace the settings of the receiver.
+ *
  * <p>Announcements are not in the log. The log needs a majority, and a majority that has moved can only meet after it knows the new
  * addresses. A wrong address is no danger for the data, because both sides of a connection check each other's ids.
  *
@@ -22,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class AddressBook {
     /** Most announcements. Those of former members are kept while there is space, so that their ids are not used again. */
     static final int CAPACITY = 128;
+
+    /** Address in a record that only says that an id is taken. Every real address replaces it. */
+    static final String UNKNOWN = "";
 
     private final NodeConfig config;
     private final IntPredicate isNeeded;
@@ -67,6 +74,25 @@ final class AddressBook {
         return List.copyOf(announced.values());
     }
 
+    /**
+     * Returns what this node passes on: all announcements, and the addresses of the other members that have none. Returns nothing if no node
+     * has announced an address, because all nodes then have all members in their settings.
+     */
+    List<Announcement> toPassOn(final IntPredicate isMember) {
+        final List<Announcement> all = new ArrayList<>();
+        for (final int nodeId : announced.isEmpty() ? new int[0] : nodeIds().toArray()) {
+            final Announcement known = announced.get(nodeId);
+            final Member member = find(nodeId);
+            if (known != null && (known.generation() != Announcement.FROM_SETTINGS || member == null)) {
+                all.add(known);
+            } else if (member != null && !member.isWildcard() && nodeId != config.nodeId() && isMember.test(nodeId)) {
+                all.add(new Announcement(nodeId, Announcement.FROM_SETTINGS, member.address()));
+            }
+        }
+        all.removeIf(announcement -> !announcement.isInRange());
+        return all;
+    }
+
     /** Returns the announcement of this node, null if it has none. */
     @Nullable
     Announcement own() {
@@ -92,7 +118,9 @@ final class AddressBook {
     /** Adds an announcement that a member has passed on, unless a newer one is known. */
     void merge(final Announcement announcement) {
         final Announcement known = announced.get(announcement.nodeId());
-        if (known != null && !announcement.replaces(known)) {
+        final boolean isListed =
+                announcement.generation() == Announcement.FROM_SETTINGS && config.member(announcement.nodeId()) != null;
+        if (isListed || (known != null && !announcement.replaces(known))) {
             return;
         }
         if (announcement.nodeId() != config.nodeId()
@@ -101,6 +129,11 @@ final class AddressBook {
         } else if (rival == null || announcement.replaces(rival)) {
             rival = announcement;
         }
+    }
+
+    /** Records that a node has an id. The id then stays taken if the node is removed before it has announced an address. */
+    void reserve(final int nodeId) {
+        merge(new Announcement(nodeId, Announcement.FROM_SETTINGS, UNKNOWN));
     }
 
     /** Adds the announcement of a running node about itself. It is valid even with a low generation, because the node may have lost its disk. */

@@ -13,16 +13,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates the {@link AddressBook} among the members, and decides with which nodes this node keeps connections: its peers.
  *
- * <p>Peers are the nodes in the current membership, those in the settings, and guests. A guest has introduced itself or was removed from the
- * membership. It may be a node that waits to be added, or a leader that joined while this node was down. A guest stays a peer until it has
- * been disconnected for {@value #GUEST_MS} ms.
+ * <p>Peers are the nodes in the current membership, those in the settings, and guests. A guest has introduced itself, is a member according to
+ * another node, or was removed from the membership. It may be a node that waits to be added, or a leader that joined while this node
+ * was down. A guest stays a peer until it has been disconnected for {@value #GUEST_MS} ms.
  *
- * <p>Each peer gets all announcements after it has connected, and again after each change.
+ * <p>Each peer gets all announcements after it has connected, and again after each change of them or of the membership.
  *
  * <p>Threading: the consensus duty cycle, except for {@link #members} and {@link #nodeIds}. Allocates memory only for changes.
  */
@@ -60,6 +61,7 @@ final class AddressExchange implements AnnouncementHandler {
 
     private @Nullable Ports ports;
     private Membership membership;
+    private boolean hasNewGuest;
     private int storedChange;
     private int ticksSinceRival;
     private @Nullable Announcement reportedRival;
@@ -105,6 +107,12 @@ final class AddressExchange implements AnnouncementHandler {
         return book.nodeIds().max().orElse(0);
     }
 
+    /** Records the id of a node that has joined and does not run yet. */
+    void reserve(final int nodeId) {
+        book.reserve(nodeId);
+        update();
+    }
+
     /** Returns whether a node is known to accept no announcements: this one because of its settings, or a connected one. */
     boolean isTooOld(final int nodeId) {
         final int version = nodeId == config.nodeId()
@@ -116,7 +124,7 @@ final class AddressExchange implements AnnouncementHandler {
     void tick() {
         final Ports open = Objects.requireNonNull(ports);
         answerRival();
-        boolean isChanged = !raft.membership().equals(membership) || book.changeCount() != storedChange;
+        boolean isChanged = hasNewGuest || !raft.membership().equals(membership) || book.changeCount() != storedChange;
         for (int i = peers.size() - 1; i >= 0; i--) {
             final Peer peer = peers.get(i);
             final int version = open.transport().version(peer.nodeId);
@@ -135,7 +143,8 @@ final class AddressExchange implements AnnouncementHandler {
     }
 
     private void tell(final AnnouncementPublisher publisher, final Peer peer) {
-        if (book.announcements().stream().allMatch(announcement -> publisher.send(peer.nodeId, announcement))) {
+        if (book.toPassOn(membership::contains).stream()
+                .allMatch(announcement -> publisher.send(peer.nodeId, announcement))) {
             peer.toldChange = book.changeCount();
         }
     }
@@ -158,7 +167,15 @@ final class AddressExchange implements AnnouncementHandler {
     /** Passes the current peers and addresses to all parts that need them. */
     private void update() {
         final Ports open = Objects.requireNonNull(ports);
-        membership = raft.membership();
+        hasNewGuest = false;
+        if (!raft.membership().equals(membership)) {
+            membership = raft.membership();
+            peers.forEach(peer -> peer.toldChange = UNTOLD);
+        }
+        IntStream.range(0, membership.memberCount())
+                .map(membership::memberAt)
+                .filter(membership::isLearner)
+                .forEach(book::reserve);
         book.nodeIds().filter(this::isRegular).forEach(this::admit);
         peers.forEach(peer -> peer.isGuest = !isRegular(peer.nodeId));
         final List<Member> before = known;
@@ -223,10 +240,22 @@ final class AddressExchange implements AnnouncementHandler {
 
     @Override
     public boolean onAnnouncement(final Announcement announcement) {
+        final int nodeId = announcement.nodeId();
+        final boolean isSilent = announcement.generation() == Announcement.FROM_SETTINGS;
         if (AddressBook.memberOf(announcement) == null) {
-            return false;
+            final boolean isReserved = isSilent && announcement.address().equals(AddressBook.UNKNOWN);
+            if (isReserved) {
+                book.reserve(nodeId);
+            }
+            return isReserved;
         }
         book.merge(announcement);
+        // Such a member does not introduce itself, and may be the leader from which this node must learn the
+        // membership.
+        if (isSilent && nodeId != config.nodeId() && peer(nodeId) == null && book.find(nodeId) != null) {
+            admit(nodeId);
+            hasNewGuest = true;
+        }
         return true;
     }
 

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code addresses} in the data directory. It has one {@link StoredRecord} for each announcement that the node knows, and is
- * replaced as a whole. A cluster without announcements has no such file.
+ * replaced as a whole. A cluster in which no node has joined or moved has no such file.
  *
  * <p>The node also works without the file, because nodes repeat their announcements. So a damaged record is skipped, and a failed write is
  * repeated later.
  *
- * <p>A record is not used if the operator has changed the entry of its node in the setting {@code members} since. So the operator can move
- * all nodes at once, and a copy of a cluster with other addresses does not connect to the original.
+ * <p>If the operator has changed the entry of a node in the setting {@code members}, the entry replaces the record. So the operator can move
+ * all nodes at once. The entry gets the next generation, because members that still run would otherwise bring back the former address.
  *
  * <p>Threading: {@link #doWork} runs on the thread for disk work. The consensus duty cycle calls the other methods.
  */
@@ -46,6 +46,9 @@ final class AddressFile implements Agent {
     private final Path path;
     private final StoredRecord record = new StoredRecord();
     private final AtomicReference<@Nullable List<Announcement>> unwritten = new AtomicReference<>();
+    /** Whether a record was written with another setting for its node. */
+    private boolean isOutdated;
+
     private boolean hasFailed;
     private long retryAtNs;
 
@@ -72,8 +75,8 @@ final class AddressFile implements Agent {
                     valid.add(announcement);
                 }
             }
-            // Otherwise, a discarded record would be valid again if the setting returned to its former value.
-            if (valid.size() < count) {
+            // Otherwise, a replaced record would be valid again if the setting returned to its former value.
+            if (isOutdated || valid.size() < count) {
                 write(List.copyOf(valid));
             }
         } catch (final IOException e) {
@@ -92,10 +95,26 @@ final class AddressFile implements Agent {
         StorageFormat.check(path, stored.formatVersion());
         final boolean isOwn =
                 identity.equals(new StorageIdentity(stored.clusterId(), stored.nodeId(), stored.incarnation()));
+        if (!isOwn) {
+            return null;
+        }
+        final Announcement announcement = new Announcement(stored.memberId(), stored.generation(), stored.address());
         // The node's own record provides the generation for its next address.
-        final boolean isCurrent =
-                stored.memberId() == config.nodeId() || stored.settingChecksum() == settingChecksum(stored.memberId());
-        return isOwn && isCurrent ? new Announcement(stored.memberId(), stored.generation(), stored.address()) : null;
+        if (stored.memberId() == config.nodeId() || stored.settingChecksum() == settingChecksum(stored.memberId())) {
+            return announcement;
+        }
+        isOutdated = true;
+        return replacement(announcement);
+    }
+
+    /** Returns the entry in the settings as the next announcement of its node, null if it cannot be one. */
+    private @Nullable Announcement replacement(final Announcement former) {
+        final Member entry = config.member(former.nodeId());
+        if (entry == null || entry.isWildcard() || former.generation() == Announcement.FROM_SETTINGS) {
+            return null;
+        }
+        final Announcement next = new Announcement(former.nodeId(), former.generation() + 1, entry.address());
+        return next.isInRange() ? next : null;
     }
 
     private int settingChecksum(final int memberId) {

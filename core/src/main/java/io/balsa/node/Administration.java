@@ -92,7 +92,7 @@ final class Administration {
         final CompletableFuture<Membership> added = new CompletableFuture<>();
         final CompletableFuture<Membership> unused = added.whenComplete((membership, failure) -> {
             if (failure == null) {
-                done.complete(newcomers.settingsOf(newId));
+                done.complete(newcomers.onAdded(newId));
             } else {
                 done.completeExceptionally(failure);
             }

@@ -71,8 +71,14 @@ final class Newcomers {
         }
     }
 
+    /** Records that an id is taken, after its learner was added. Returns the settings of the new node. */
+    String onAdded(final int nodeId) {
+        addresses.reserve(nodeId);
+        return settingsOf(nodeId);
+    }
+
     /** Returns the settings with which a new node finds the cluster, in the form of a properties file. */
-    String settingsOf(final int nodeId) {
+    private String settingsOf(final int nodeId) {
         return "cluster.id=" + config.clusterId() + "\nnode.id=" + nodeId + "\nmembers="
                 + members().stream()
                         .filter(member -> member.nodeId() != nodeId)

@@ -93,6 +93,19 @@ class AddressBookTest {
                 .isEqualTo(changes);
     }
 
+    @Test
+    void shouldUseTheSettingsOfOthersOnlyWhenItKnowsNoOtherAddress() {
+        final AddressBook book = open(at(3, 1, "announced"));
+
+        IntStream.rangeClosed(1, 4).forEach(nodeId -> book.merge(at(nodeId, Announcement.FROM_SETTINGS, "listed")));
+
+        assertThat(book.answerRival()).isNull();
+        assertThat(book.toPassOn(nodeId -> true))
+                .containsExactly(at(2, 0, "two"), at(3, 1, "announced"), at(4, 0, "listed"));
+        assertThat(book.toPassOn(nodeId -> false)).containsExactly(at(3, 1, "announced"));
+        assertThat(open().toPassOn(nodeId -> true)).isEmpty();
+    }
+
     private AddressBook open(final Announcement... stored) {
         return new AddressBook(config.build(), List.of(stored), nodeId -> nodeId <= 2);
     }

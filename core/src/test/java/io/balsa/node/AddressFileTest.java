@@ -44,19 +44,19 @@ class AddressFileTest {
     }
 
     @Test
-    void shouldForgetTheAddressesOfOthersWhenTheirSettingsHaveChanged() {
+    void shouldReplaceTheAddressesOfOthersWhenTheirSettingsHaveChanged() {
         store();
         final String before = members;
 
         members = "1=uno:1:2,2=due:1:2";
         final AddressFile file = open();
-        assertThat(file.read()).containsExactly(OWN, JOINED);
+        assertThat(file.read()).containsExactly(OWN, new Announcement(2, 2, "due:1:2"), JOINED);
         file.doWork();
 
         members = before;
-        assertThat(open().read()).containsExactly(OWN, JOINED);
-        members = before + ",3=three:1:2";
-        assertThat(open().read()).containsExactly(OWN);
+        assertThat(open().read()).containsExactly(OWN, new Announcement(2, 3, "two:1:2"), JOINED);
+        members = "1=one:1:2,3=three:1:2";
+        assertThat(open().read()).containsExactly(OWN, new Announcement(3, 2, "three:1:2"));
     }
 
     @Test

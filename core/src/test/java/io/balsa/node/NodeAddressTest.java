@@ -67,6 +67,62 @@ class NodeAddressTest {
     }
 
     @Test
+    void shouldKeepAClientWhenItsOnlyLeaderFailsAfterOthersHaveJoined() {
+        begin(1);
+        try (TypedClient<Long, String, Long> client = client()) {
+            client.command(5L);
+            join();
+            join();
+            awaitSameAddresses();
+            client.command(1L);
+            client.command(0L);
+            node(1).parts().consensusAgent().stop(new IllegalStateException("planted"));
+            stop(1);
+
+            assertThat(client.command(1L)).isEqualTo(7);
+        }
+    }
+
+    /** Node 1 announces no address, and is not in the settings of node 4. */
+    @Test
+    void shouldConnectToAFirstMemberThatWasAwayWhenTheNodeJoined() {
+        begin(3);
+        change(ClusterOperation.REMOVE, 1);
+        assertThat(join()).isEqualTo(4);
+
+        change(ClusterOperation.ADD_VOTER, 1);
+        awaitSameAddresses();
+        List.of(2, 3, 4).forEach(this::stop);
+        start(4);
+
+        Spin.until(() -> node(4).status().members().contains(self(1)));
+    }
+
+    /** The successor has an empty disk and the lowest id, so it depends on the settings of the others. */
+    @Test
+    void shouldUseTheSettingsWhenTheOperatorChangesThemNodeByNode() {
+        begin(3);
+        stop(1);
+        settingsOf(1).advertise(newAddress());
+        start(1);
+        awaitSameAddresses();
+        stop(1);
+        final Member[] changed = {Member.parse("1=" + newAddress()), self(2), self(3)};
+
+        for (final int nodeId : List.of(2, 3)) {
+            stop(nodeId);
+            settingsOf(nodeId).members(changed);
+            start(nodeId);
+            add(nodeId, 1);
+        }
+        settings.put(1, config(1).members(changed).dataDirectory(directory.resolve("successor")));
+        start(1);
+
+        awaitSameAddresses();
+        assertThat(add(1, 1)).isEqualTo(3);
+    }
+
+    @Test
     void shouldFindEachOtherWhenTheMembersInTheSettingsAreGone() {
         begin(1);
         join();
@@ -105,7 +161,8 @@ class NodeAddressTest {
         settings.put(3, config(3).members(self(1)).advertise(newAddress()));
         start(3);
 
-        Spin.until(() -> !log.linesWith("node 2 uses an announced address: member=3=").isEmpty());
+        Spin.until(() ->
+                !log.linesWith("node 2 uses an announced address: member=3=").isEmpty());
         change(ClusterOperation.ADD_VOTER, 3);
 
         awaitSameAddresses();
@@ -243,6 +300,18 @@ class NodeAddressTest {
         join();
         change(ClusterOperation.REMOVE, 2);
         stop(2);
+        stop(1);
+        start(1);
+
+        assertThat(join()).isEqualTo(3);
+    }
+
+    /** The first node may only be late, and still start with its id. */
+    @Test
+    void shouldNotUseAnIdAgainWhenItsNodeWasRemovedBeforeItStarted() {
+        begin(1);
+        assertThat(ClusterChange.join(cluster(), 0)).containsEntry("node.id", "2");
+        change(ClusterOperation.REMOVE, 2);
         stop(1);
         start(1);
 
