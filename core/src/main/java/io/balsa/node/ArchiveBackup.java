@@ -208,7 +208,8 @@ public final class ArchiveBackup {
         if (timeMs - mark.afterMs() > MOST_DOUBT_MS) {
             throw new IllegalArgumentException("the archive was behind at this time, so it does not know which entries"
                     + " are earlier: time=" + Instant.ofEpochMilli(timeMs) + ", first uncertain index=" + index
-                    + "; choose an index, or a time from " + Instant.ofEpochMilli(mark.beforeMs()) + " on");
+                    + "; name the folder of another node, or choose an index or a time from "
+                    + Instant.ofEpochMilli(mark.beforeMs()) + " on");
         }
     }
 

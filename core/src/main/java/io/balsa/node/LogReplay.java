@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
 import io.balsa.disk.Disk;
 import io.balsa.log.EntryConsumer;
 import io.balsa.log.LogCursor;
@@ -27,6 +28,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
     private final NextEntry entry = new NextEntry();
     private final SessionTable sessions = new SessionTable(0);
     private final ApplyAgent apply;
+    private long timeIndex;
 
     LogReplay(final StateMachine stateMachine) {
         apply = new ApplyAgent(
@@ -68,6 +70,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
             final int frameOffset,
             final int payloadLength) {
         entry.set(index, term, type, buffer, frameOffset + EntryFrame.HEADER_LENGTH, payloadLength);
+        timeIndex = type == EntryType.TIME ? index : timeIndex;
         apply.onCommit(index);
         while (apply.appliedIndex() < index) {
             apply.doWork();
@@ -82,6 +85,11 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
     /** Returns the term of the last applied entry, 0 before the first one. */
     long appliedTerm() {
         return apply.appliedTerm();
+    }
+
+    /** Returns the index of the last entry that has set the clock, 0 if none was replayed. */
+    long timeIndex() {
+        return timeIndex;
     }
 
     SessionTable sessions() {

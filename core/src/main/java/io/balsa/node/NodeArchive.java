@@ -35,6 +35,7 @@ final class NodeArchive implements Agent, AutoCloseable {
     private final AtomicLong gapCount = new AtomicLong();
     private volatile boolean isClosing;
     private State reported = State.STARTING;
+    private String reportedKind = "";
 
     /** Starts the thread. It does not wait for the archive, and does not fail because of it. */
     NodeArchive(
@@ -96,7 +97,10 @@ final class NodeArchive implements Agent, AutoCloseable {
         final String failure = running.archiver().failure();
         final long lagNs = lagNs();
         if (failure != null) {
-            if (changesTo(State.FAILED)) {
+            // The values after the colon, such as the free space, may differ with each attempt.
+            final String kind = failure.substring(0, failure.indexOf(':') + 1);
+            if (changesTo(State.FAILED) || !kind.equals(reportedKind)) {
+                reportedKind = kind;
                 NodeEvents.archiveFailed(nodeId, failure);
             }
         } else if (lagNs >= BEHIND_NS) {

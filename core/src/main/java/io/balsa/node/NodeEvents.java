@@ -333,7 +333,7 @@ final class NodeEvents {
         log(
                 System.Logger.Level.WARNING,
                 "node {0} continues, but its archive is behind: archive.dir={1}, seconds={2}; check whether that disk"
-                        + " is slow or hangs",
+                        + " is slow or hangs, unless the node itself is still catching up",
                 nodeId,
                 directory,
                 seconds);

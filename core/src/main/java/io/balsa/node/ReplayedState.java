@@ -49,6 +49,14 @@ public final class ReplayedState implements AutoCloseable {
         return replay.timeMs();
     }
 
+    /**
+     * Returns the index of the entry with this time, 0 if it was not replayed. The leader has received the later commands of the state within one
+     * {@link io.balsa.statemachine.TimedStateMachine#timeStepMs}.
+     */
+    public long timeIndex() {
+        return replay.timeIndex();
+    }
+
     /** Returns the client sessions that are open in the state. */
     public List<SessionSummary> sessions() {
         return replay.sessions().summaries();

@@ -70,7 +70,11 @@ class NodeArchiveTest {
             assertThat(metric(cluster, "balsa_archive_failed")).isOne();
             assertThat(archive).doesNotExist();
 
-            Files.createDirectory(archive);
+            final Path other = Files.createDirectory(folder.resolve("other"));
+            Files.createFile(other.resolve("node-1"));
+            Files.move(other, archive);
+            Spin.until(() -> events.linesWith("cannot archive").size() == 2);
+            Files.delete(archive.resolve("node-1"));
 
             Spin.until(() -> !events.linesWith("has an up-to-date archive").isEmpty());
             assertThat(metric(cluster, "balsa_archive_failed")).isZero();

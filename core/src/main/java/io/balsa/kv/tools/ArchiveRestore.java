@@ -7,10 +7,11 @@ import io.balsa.node.ArchiveBackup;
 import io.balsa.node.NodeRestore;
 import io.balsa.node.ReplayedState;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
+import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ final class ArchiveRestore {
     private static final String TEMPORARY = ".restoring-backup";
 
     private final Disk disk;
+    private final PrintWriter err;
     private final ArchiveBackup archive;
 
     /**
@@ -30,9 +32,10 @@ final class ArchiveRestore {
      * @param clusterId id of the new cluster
      * @throws IllegalArgumentException when the id is that of the old cluster, or the archive is that of another state machine
      */
-    ArchiveRestore(final Disk disk, final Path directory, final long clusterId, final LongConsumer progress) {
+    ArchiveRestore(final Disk disk, final Path directory, final long clusterId, final PrintWriter err) {
         this.disk = disk;
-        archive = ArchiveBackup.of(disk, directory, progress);
+        this.err = err;
+        archive = ArchiveBackup.of(disk, directory, new ReadingProgress(err, SystemNanoClock.INSTANCE));
         for (final ArchiveReport node : archive.nodes()) {
             NodeRestore.requireNewCluster(node.owner().clusterId(), clusterId);
             final String stateMachine = node.owner().stateMachine();
@@ -60,6 +63,9 @@ final class ArchiveRestore {
                     "an earlier restore did not finish: file=" + backup + "; delete it and try again");
         }
         try (ReplayedState state = replay(time, index)) {
+            if (time != null) {
+                noteLaterWrites(state, time);
+            }
             state.write(backup);
         }
         try {
@@ -74,6 +80,22 @@ final class ArchiveRestore {
             return archive.atTime(KvStateMachine::new, time);
         }
         return index == null ? archive.newest(KvStateMachine::new) : archive.atIndex(KvStateMachine::new, index);
+    }
+
+    /** The log does not have a time for each write. If the mistake came right after the moment, it may be in the state. */
+    private void noteLaterWrites(final ReplayedState state, final Instant time) {
+        final Instant latest = Instant.ofEpochMilli(state.timeMs() + stepMs());
+        if (state.timeIndex() > 0 && state.timeIndex() < state.lastIndex() && latest.isAfter(time)) {
+            err.println("note: the entries after " + state.timeIndex() + " came between "
+                    + Instant.ofEpochMilli(state.timeMs()) + " and " + latest
+                    + ", so some may be later than --at; to leave them all out, use --at-index " + state.timeIndex());
+        }
+    }
+
+    private static int stepMs() {
+        try (KvStateMachine store = new KvStateMachine()) {
+            return store.timeStepMs();
+        }
     }
 
     private void delete(final Path backup) {

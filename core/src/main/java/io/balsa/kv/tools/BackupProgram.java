@@ -262,7 +262,11 @@ public final class BackupProgram {
                 requireIndex("--at-index", index);
             }
             final Path place = ClusterRestore.requirePlace(disk, target, size);
-            return new ArchiveRestore(disk, absolute(source), clusterId, progress())
+            return new ArchiveRestore(
+                            disk,
+                            absolute(source),
+                            clusterId,
+                            spec.commandLine().getErr())
                     .withBackup(time, index, place, backup -> restore(backup, target, clusterId, size));
         }
         final Path file = requireFile(source);

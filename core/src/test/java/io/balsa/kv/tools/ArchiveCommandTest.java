@@ -3,11 +3,14 @@ package io.balsa.kv.tools;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.archive.ArchiveSpan;
 import io.balsa.client.ClientConfig;
+import io.balsa.disk.FileDisk;
 import io.balsa.example.ReplicatedCounter;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvStateMachine;
+import io.balsa.node.ArchiveBackup;
 import io.balsa.node.Member;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
@@ -63,6 +66,24 @@ class ArchiveCommandTest {
         assertThat(restored(" --at-index " + firstIndex)).isEqualTo("first");
         assertThat(restored("")).isEqualTo("second");
         assertThat(folder).isDirectoryNotContaining("glob:**.restoring*");
+    }
+
+    @Test
+    void shouldSayHowToLeaveOutWritesThatMayBeLaterThanTheMoment() {
+        writeTwoValues();
+        final ArchiveSpan span = ArchiveBackup.of(new FileDisk(), archive, bytes -> {})
+                .nodes()
+                .get(0)
+                .spans()
+                .get(0);
+
+        assertThat(exitCode(restore(archive) + " --at " + Instant.ofEpochMilli(span.firstClockMs())))
+                .isZero();
+
+        final String advice = errors.toString();
+        assertThat(advice).contains("some may be later than --at");
+        assertThat(Long.parseLong(advice.replaceAll("(?s).*use --at-index (\\d+).*", "$1")))
+                .isBetween(1L, firstIndex - 1);
     }
 
     @Test
