@@ -63,6 +63,7 @@
     <checkstyle.version>12.3.1</checkstyle.version>
     <conscrypt.version>2.9.0</conscrypt.version>
     <error-prone.version>2.42.0</error-prone.version>
+    <grpc.version>1.85.1</grpc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.3</jackson.version>
     <jmh.version>1.37</jmh.version>

@@ -14,7 +14,6 @@
   <description>Lets clients of etcd use the key-value store.</description>
 
   <properties>
-    <grpc.version>1.85.1</grpc.version>
     <jetcd.version>0.8.7</jetcd.version>
   </properties>
 

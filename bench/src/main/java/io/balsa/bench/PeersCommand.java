@@ -1,5 +1,6 @@
 package io.balsa.bench;
 
+import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.PeerModules;
 import io.balsa.bench.peers.PeersDirectory;
 import io.balsa.bench.peers.PeersPlan;
@@ -52,6 +53,17 @@ final class PeersCommand implements Callable<Integer> {
     private static final int LEAST_BYTES = 16;
     private static final int MOST_BYTES = 64 << 10;
     private static final int MOST_MEGABYTES = 16 << 10;
+    private static final int STORE_CLIENTS = 100;
+
+    /** A million such values fit into etcd's default quota of 2 GiB. */
+    private static final int MOST_VALUE_BYTES = 1 << 10;
+
+    private static final List<StoreLoad> STORE_LOADS = List.of(
+            new StoreLoad(StoreLoad.Kind.PUT, 100_000, 0),
+            new StoreLoad(StoreLoad.Kind.RANGE, 100_000, 1),
+            new StoreLoad(StoreLoad.Kind.RANGE, 100_000, 100),
+            new StoreLoad(StoreLoad.Kind.WATCH, 100_000, 1_000),
+            new StoreLoad(StoreLoad.Kind.RECOVERY, 1_000_000, 0));
 
     /** Whether the nodes of all systems sync a command before they acknowledge it. */
     enum Mode {
@@ -130,11 +142,8 @@ final class PeersCommand implements Callable<Integer> {
     @Option(
             names = "--clients",
             paramLabel = "N",
-            defaultValue = "1",
-            description =
-                    "Number of clients that share each load, 1 to 1000. Each client has its own connection. Default:"
-                            + " ${DEFAULT-VALUE}.")
-    private int clients;
+            description = "Number of clients that share each load, 1 to 1000. Each client has its own connection. Default:" + " 1, or 100 with --etcd-api.")
+ private @Nullable Integer givenClients;
 
     @Option(
             names = "--failover",
@@ -152,6 +161,12 @@ final class PeersCommand implements Callable<Integer> {
                             + " the time until the next command is answered. All systems then use an election timeout of 1"
                             + " s.")
     private int recovery;
+
+    @Option(
+            names = "--etcd-api",
+            description = "Compare the key-value store with etcd, through etcd's API and with the same client: puts, range"
+                    + " reads and 1,000 watchers on 100,000 keys, then recovery and memory with a million keys.")
+    private boolean etcdApi;
 
     @Option(
             names = "--output",
@@ -174,7 +189,7 @@ final class PeersCommand implements Callable<Integer> {
         final Path home = Path.of(System.getProperty("balsa.home", ""));
         final PeerModules modules = new PeerModules(home, System.out::println);
         final PeersPlan plan =
-                new PeersPlan(systems(modules), mode == Mode.durable, nodes, clients, rounds, loads(), seconds);
+                new PeersPlan(systems(modules), mode == Mode.durable, nodes, clients(), rounds, loads(), seconds);
         final Path runs = output == null ? home.resolve("results").resolve("peers") : output;
         Files.createDirectories(runs);
         final Path data = dataDirectory != null ? dataDirectory : plan.durable() ? runs : MEMORY;
@@ -185,7 +200,7 @@ final class PeersCommand implements Callable<Integer> {
                 "--mode " + mode + ": the data would lie " + (plan.durable() ? "in memory" : "on a disk") + ": folder="
                         + data + "; choose another directory with --data-dir");
         final Instant startedAt = Instant.now();
-        final PeersDirectory directory = PeersDirectory.create(runs, startedAt, mode + "-" + environment.commit7());
+        final PeersDirectory directory = PeersDirectory.create(runs, startedAt, (etcdApi ? "etcd-api" : mode) + "-" + environment.commit7());
         directory.write(environment);
         System.out.printf(
                 "%s, about %.0f minutes, results in %s%n",
@@ -215,7 +230,9 @@ final class PeersCommand implements Callable<Integer> {
     }
 
     private List<String> systems(final PeerModules modules) throws IOException {
-        final List<String> known = modules.systems();
+        if (etcdApi) {
+ return List.of(PeerModules.GATEWAY, PeerModules.ETCD); }
+ final List<String> known = modules.systems();
         if (with == null) {
             return known;
         }
@@ -231,15 +248,16 @@ final class PeersCommand implements Callable<Integer> {
 
     private List<PeerLoad> loads() {
         check(nodes >= LEAST_NODES && nodes <= MOST_NODES, "--nodes: expected=" + LEAST_NODES + " to " + MOST_NODES);
-        check(clients >= 1 && clients <= MOST_CLIENTS, "--clients: expected=1 to " + MOST_CLIENTS);
+        check(clients() >= 1 && clients() <= MOST_CLIENTS, "--clients: expected=1 to " + MOST_CLIENTS);
         check(rounds >= 1, "--rounds must be 1 or more");
         check(seconds > 0, "--seconds must be more than 0");
         bytes.forEach(size -> check(
                 size >= LEAST_BYTES && size <= MOST_BYTES, "--bytes: expected=" + LEAST_BYTES + " to " + MOST_BYTES));
         check(recovery >= 0 && recovery <= MOST_MEGABYTES, "--recovery: expected=0 to " + MOST_MEGABYTES);
         check(!failover || recovery == 0, "--failover, --recovery: give only one of them");
-        if (failover) {
-            return List.of(PeerLoad.failover(bytes.get(0)));
+        if (etcdApi) {
+ return storeLoads(); }
+ if (failover) { return List.of(PeerLoad.failover(bytes.get(0)));
         }
         if (recovery > 0) {
             return List.of(PeerLoad.recovery(recovery, bytes.get(0)));
@@ -251,6 +269,18 @@ final class PeersCommand implements Callable<Integer> {
         }
         check(!loads.isEmpty(), "--outstanding, --rates: give at least one load");
         return loads;
+    }
+
+    private int clients() {
+        return givenClients != null ? givenClients : etcdApi ? STORE_CLIENTS : 1;
+    }
+
+    private List<PeerLoad> storeLoads() {
+        for (final String option : List.of("--with", "--mode", "--outstanding", "--rates", "--failover", "--recovery")) {
+            check(!spec.commandLine().getParseResult().hasMatchedOption(option), "--etcd-api, " + option + ": give only one of them");
+        }
+        check(bytes.size() == 1 && bytes.get(0) <= MOST_VALUE_BYTES, "--bytes: expected=one size up to " + MOST_VALUE_BYTES + " with --etcd-api");
+        return STORE_LOADS.stream().map(load -> PeerLoad.onStore(load, clients(), bytes.get(0))).toList();
     }
 
     private void check(final boolean holds, final String otherwise) {

@@ -43,6 +43,14 @@ class PeersCommandTest {
     }
 
     @Test
+    void shouldRefuseOptionsThatDoNotApplyToEtcdsApi() {
+        assertThat(run("peers", "--etcd-api", "--rates", "5")).isEqualTo(Main.EXIT_USAGE);
+        assertThat(run("peers", "--etcd-api", "--bytes", "1025")).isEqualTo(Main.EXIT_USAGE);
+
+        assertThat(said.toString()).contains("--etcd-api, --rates: give only one of them", "one size up to 1024");
+    }
+
+    @Test
     void shouldRefuseAPlaceThatBreaksThePromise() {
         assertThat(run("peers", "--output", place.toString(), "--data-dir", "/dev/shm"))
                 .isEqualTo(Main.EXIT_USAGE);

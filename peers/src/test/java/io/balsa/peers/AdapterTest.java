@@ -1,5 +1,9 @@
 package io.balsa.peers;
 
+import static org.assertj.core.api.Assumptions.assumeThat;
+import java.util.stream.Stream;
+import io.balsa.bench.peers.system.StoreSystem;
+import io.balsa.bench.peers.system.StoreLoad;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThatCode;
 
@@ -30,35 +34,52 @@ final class AdapterTest {
 
     @Test
     void shouldMeasureTheSystemAndStopAllNodes() throws Exception {
-        final PeerSystem system = ServiceLoader.load(PeerSystem.class).stream()
+        final PeerSystem system = systems().get(0);
+        assumeThatCode(system::title).doesNotThrowAnyException();
+
+        measure(system, List.of(CLOSED, OPEN));
+    }
+
+    @Test
+    void shouldMeasureEachStoreWithAllKindsOfLoads() throws Exception {
+        final List<PeerSystem> stores =
+                systems().stream().filter(StoreSystem.class::isInstance).toList();
+        assumeThat(stores).isNotEmpty();
+        for (final PeerSystem store : stores) {
+            assumeThatCode(store::title).doesNotThrowAnyException();
+
+            final PeerTrial trial = measure(
+                    store,
+                    Stream.of(StoreLoad.Kind.values())
+                            .map(kind -> PeerLoad.onStore(new StoreLoad(kind, 300, 100), 2, 256))
+                            .toList());
+
+            assertThat(trial.loads()).extracting(LoadFigures::failure).containsOnlyNulls();
+        }
+    }
+
+    private static List<PeerSystem> systems() {
+        return ServiceLoader.load(PeerSystem.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(found -> !found.name().equals(BalsaSystem.NAME))
-                .findFirst()
-                .orElseThrow();
-        assumeThatCode(system::title).doesNotThrowAnyException();
+                .toList();
+    }
+
+    private PeerTrial measure(final PeerSystem system, final List<PeerLoad> loads) throws Exception {
+        final Path own = folder.resolve(system.name());
         for (final String name : List.of("data", "buffers", "hlog", "nodes")) {
-            Files.createDirectories(folder.resolve(name));
+            Files.createDirectories(own.resolve(name));
         }
-        final TrialPlan plan = new TrialPlan(
-                system.name(),
-                1,
-                3,
-                2,
-                true,
-                List.of(CLOSED, OPEN),
-                1,
-                0.5,
-                1,
-                folder.resolve("data").toString(),
-                folder.resolve("buffers").toString(),
-                folder.toString());
+        final TrialPlan plan = new TrialPlan(system.name(), 1, 3, 2, true, loads, 1, 0.5, 1,
+                own.resolve("data").toString(), own.resolve("buffers").toString(), own.toString());
 
         final PeerTrial trial =
                 Trial.run(plan, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
 
         assertThat(trial.failure()).isNull();
-        assertThat(trial.loads()).extracting(LoadFigures::load).containsExactly(CLOSED, OPEN);
+        assertThat(trial.loads()).extracting(LoadFigures::load).isEqualTo(loads);
         assertThat(trial.loads()).extracting(LoadFigures::latency).doesNotContainNull();
         assertThat(ProcessHandle.current().children()).isEmpty();
+        return trial;
     }
 }

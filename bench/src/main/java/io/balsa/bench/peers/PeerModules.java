@@ -16,13 +16,19 @@ import java.util.stream.Stream;
 
 /** The adapter modules of other systems. Each folder of {@code peers/} with a {@code pom.xml} is a module, named after its system. */
 public final class PeerModules {
+    /** Name of Balsa's key-value store with the gateway for clients of etcd. Its adapter is in the module of {@link #ETCD}. */
+    public static final String GATEWAY = "gateway";
+
+    /** Name of etcd. */
+    public static final String ETCD = "etcd";
+
     private static final String FOLDER = "peers";
 
     /** File that the build of a module writes after its classes. */
     private static final String CLASS_PATH = "target/classpath.txt";
 
     /** Modules that are built together with an adapter. */
-    private static final List<String> NEEDED = List.of("core", "compare", "bench");
+    private static final List<String> NEEDED = List.of("core", "etcd", "compare", "bench");
 
     private static final String ERROR = "[ERROR]";
     private static final int TOLD_LINES = 3;
@@ -65,7 +71,9 @@ public final class PeerModules {
         if (system.equals(BalsaSystem.NAME)) {
             return System.getProperty("java.class.path");
         }
-        final Path built = home.resolve(FOLDER).resolve(system).resolve(CLASS_PATH);
+        if (system.equals(GATEWAY)) {
+ return classPath(ETCD); }
+ final Path built = home.resolve(FOLDER).resolve(system).resolve(CLASS_PATH);
         if (isStale(system, built)) {
             progress.accept(
                     "building " + FOLDER + "/" + system + ", about 20 s, longer the first time: Maven downloads it");

@@ -35,11 +35,20 @@ public record PeersPlan(
     /** Approximate speed at which a system writes a log that it will recover. */
     private static final double MEGABYTES_PER_SECOND = 30;
 
+    /** Approximate speed at which a system fills a store. */
+    private static final double KEYS_PER_SECOND = 50_000;
+
+    /** Returns the name under which Balsa runs. */
+    public String balsa() {
+        return systems.get(0);
+    }
+
     /** Returns the approximate duration of one system in one round. */
     double trialSeconds() {
         final double writingSeconds =
                 loads.stream().mapToInt(PeerLoad::logMegabytes).sum() / MEGABYTES_PER_SECOND;
-        return writingSeconds + START_SECONDS + FIRST_WARMUP_SECONDS + loads.size() * (WARMUP_SECONDS + seconds);
+        final int keys = loads.stream().mapToInt(load -> load.store() == null ? 0 : load.store().keys()).max().orElse(0);
+ return writingSeconds + keys / KEYS_PER_SECOND + START_SECONDS + FIRST_WARMUP_SECONDS + loads.size() * (WARMUP_SECONDS + seconds);
     }
 
     /** Returns the approximate duration of the run. */

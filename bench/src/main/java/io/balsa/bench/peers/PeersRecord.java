@@ -35,14 +35,22 @@ public record PeersRecord(
                 if (!fields.has("stalls")) {
                     fields.putNull("stalls");
                 }
-                fields.at("/plan/loads").forEach(PeersRecord::addLogMegabytes);
+                fields.at("/plan/loads").forEach(PeersRecord::upgradeLoad);
                 fields.at("/trials")
-                        .forEach(trial -> trial.at("/loads").forEach(figures -> addLogMegabytes(figures.at("/load"))));
+                        .forEach(trial -> trial.at("/loads").forEach(PeersRecord::upgradeFigures));
             });
 
-    private static void addLogMegabytes(final JsonNode load) {
-        if (load instanceof ObjectNode fields && !fields.has("logMegabytes")) {
-            fields.put("logMegabytes", 0);
+    private static void upgradeFigures(final JsonNode figures) {
+        upgradeLoad(figures.at("/load"));
+        if (figures instanceof ObjectNode fields) {
+            fields.putIfAbsent("nodeBytes", fields.numberNode(0));
+        }
+    }
+
+    private static void upgradeLoad(final JsonNode load) {
+        if (load instanceof ObjectNode fields) {
+            fields.putIfAbsent("logMegabytes", fields.numberNode(0));
+            fields.putIfAbsent("store", fields.nullNode());
         }
     }
 

@@ -97,6 +97,6 @@ public final class SamplePeers {
         final String hlog = "hlog/" + name + "-" + load.key() + ".hlog";
         HistogramLog.write(directory.path().resolve(hlog), List.of(latencies));
         return new LoadFigures(
-                load, failure, 50_000 / cost, LatencySummary.of(latencies), 20 * cost, 5, 0.1, 0.01, hlog);
+                load, failure, 50_000 / cost, LatencySummary.of(latencies), 20 * cost, 5, 0.1, 0.01, 0, hlog);
     }
 }

@@ -1,5 +1,6 @@
 package io.balsa.bench.result;
 
+import io.balsa.bench.peers.system.StoreLoad;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.cluster.ClusterEvent;
@@ -98,6 +99,7 @@ class SchemaDocumentTest {
             Map.entry(PeersRecord.class, "peers.json"),
             Map.entry(StallProbe.Stalls.class, "stalls"),
             Map.entry(PeersPlan.class, "peers plan"),
+Map.entry(StoreLoad.class, "store loads"),
             Map.entry(PeerLoad.class, "peer loads"),
             Map.entry(PeersRecord.Missing.class, "missing peers"),
             Map.entry(PeerTrial.class, "peer trials"),

@@ -87,6 +87,11 @@ public record PeerSetup(
         return IntStream.range(0, nodes).mapToObj(node -> address(node, number)).collect(Collectors.joining(","));
     }
 
+    /** Returns a setup with the same ports, whose data is in a subfolder. */
+    public PeerSetup in(final String name) {
+        return new PeerSetup(nodes, clients, durable, equalElections, folder.resolve(name), buffers, firstPort);
+    }
+
     /** Returns the folder of a node's data. */
     public Path data(final int node) {
         return folder.resolve("node-" + node);

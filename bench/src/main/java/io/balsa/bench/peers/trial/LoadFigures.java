@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The results of one load on one system in one round. If nodes were killed, the latency is the time until the next command was answered, and
- * all other figures are 0.
+ * the rate, the processor times and the shares are 0.
  *
  * @param failure why the results are not reliable, such as a missed rate; null if there was no problem
  * @param commandsPerSecond answered in the measured part
@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param clientMicrosPerCommand processor time of the client's process
  * @param refusedShare share of the machine's processor time that its host or a quota withheld
  * @param otherShare share of the machine's processor time that other programs used
+ * @param nodeBytes resident memory of a node before all were killed, on average; 0 for other loads, or if the system does not tell
  * @param hlog file of the raw latencies, relative to the run's folder
  */
 public record LoadFigures(
@@ -27,16 +28,15 @@ public record LoadFigures(
         double nodeMicrosPerCommand,
         double clientMicrosPerCommand,
         double refusedShare,
-        double otherShare,
-        String hlog) {
+        double otherShare, long nodeBytes, String hlog) {
     /**
      * Returns the results of a load that killed nodes.
      *
      * @param recoveryNs time until the next command was answered
      */
-    static LoadFigures ofRecovery(final PeerLoad load, final long recoveryNs) {
+    static LoadFigures ofRecovery(final PeerLoad load, final long recoveryNs, final long nodeBytes) {
         final Histogram once = LatencyHistogram.create();
         LatencyHistogram.record(once, recoveryNs);
-        return new LoadFigures(load, null, 0, LatencySummary.of(once), 0, 0, 0, 0, "");
+        return new LoadFigures(load, null, 0, LatencySummary.of(once), 0, 0, 0, 0, nodeBytes, "");
     }
 }

@@ -58,6 +58,18 @@ final class NodeProcesses implements AutoCloseable {
         return process.info().totalCpuDuration().orElse(Duration.ZERO).toNanos();
     }
 
+    /** Returns the resident memory of all nodes, or 0 on a system without {@code /proc}. */
+    long residentBytes() throws IOException {
+        long kilobytes = 0;
+        for (final Process process : processes) {
+            final Path status = Path.of("/proc", Long.toString(process.pid()), "status");
+            for (final String line : Files.exists(status) ? ForeignText.lines(status) : List.<String>of()) {
+                kilobytes += line.startsWith("VmRSS:") ? Long.parseLong(line.replaceAll("\\D", "")) : 0;
+            }
+        }
+        return kilobytes << 10;
+    }
+
     /** Kills a node, to simulate a crash. */
     void kill(final int node) {
         processes.get(node).destroyForcibly();

@@ -1,5 +1,7 @@
 package io.balsa.bench.peers.trial;
 
+import org.jspecify.annotations.Nullable;
+import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.compare.report.Format;
 import java.util.Locale;
 
@@ -12,33 +14,40 @@ import java.util.Locale;
  * @param killsLeader whether the leader is killed during the load; then only the time until the next answered command is measured
  * @param logMegabytes size of the log that the nodes recover after all of them were killed; then only the time from their start until the
  *     next answered command is measured. 0 for other loads
+ * @param store what the load does in a key-value store, whose values then have the size of a command; null if it sends plain commands
  */
-public record PeerLoad(int outstanding, int ratePerSecond, int commandBytes, boolean killsLeader, int logMegabytes) {
+public record PeerLoad(int outstanding, int ratePerSecond, int commandBytes, boolean killsLeader, int logMegabytes, @Nullable StoreLoad store) {
     private static final int FAILOVER_RATE = 1_000;
     private static final int RECOVERY_OUTSTANDING = 256;
 
     /** Returns a closed loop. */
     public static PeerLoad closed(final int outstanding, final int commandBytes) {
-        return new PeerLoad(outstanding, 0, commandBytes, false, 0);
+        return new PeerLoad(outstanding, 0, commandBytes, false, 0, null);
     }
 
     /** Returns an open loop. */
     public static PeerLoad open(final int ratePerSecond, final int commandBytes) {
-        return new PeerLoad(0, ratePerSecond, commandBytes, false, 0);
+        return new PeerLoad(0, ratePerSecond, commandBytes, false, 0, null);
     }
 
     /** Returns an open loop in which the leader is killed. */
     public static PeerLoad failover(final int commandBytes) {
-        return new PeerLoad(0, FAILOVER_RATE, commandBytes, true, 0);
+        return new PeerLoad(0, FAILOVER_RATE, commandBytes, true, 0, null);
     }
 
     /** Returns a closed loop that writes a log. Then all nodes are killed and start again. */
     public static PeerLoad recovery(final int logMegabytes, final int commandBytes) {
-        return new PeerLoad(RECOVERY_OUTSTANDING, 0, commandBytes, false, logMegabytes);
+        return new PeerLoad(RECOVERY_OUTSTANDING, 0, commandBytes, false, logMegabytes, null);
+    }
+
+    /** Returns a closed loop on a key-value store. */
+    public static PeerLoad onStore(final StoreLoad store, final int outstanding, final int valueBytes) {
+        return new PeerLoad(outstanding, 0, valueBytes, false, 0, store);
     }
 
     /** Returns a name such as {@code closed-256-256b}, which is unique among the loads of a run. Its files have the same name. */
     public String key() {
+ if (store != null) { return store.key(); }
         if (logMegabytes > 0) {
             return "recovery-" + logMegabytes + "mb-" + commandBytes + "b";
         }
@@ -48,6 +57,7 @@ public record PeerLoad(int outstanding, int ratePerSecond, int commandBytes, boo
 
     /** Returns a description of the load. */
     public String words() {
+ if (store != null) { return store.words(); }
         if (logMegabytes > 0) {
             return Format.count(logMegabytes) + " MB of log";
         }
@@ -58,7 +68,7 @@ public record PeerLoad(int outstanding, int ratePerSecond, int commandBytes, boo
 
     /** Returns whether nodes are killed. The only result is then the time until the next answered command. */
     public boolean kills() {
-        return killsLeader || logMegabytes > 0;
+        return killsLeader || logMegabytes > 0 || (store != null && store.kind() == StoreLoad.Kind.RECOVERY);
     }
 
     /** Returns whether this is an open loop, which sends commands at fixed times. */

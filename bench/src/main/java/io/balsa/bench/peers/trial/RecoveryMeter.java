@@ -59,11 +59,12 @@ final class RecoveryMeter implements CommandPort.AnswerHandler {
      */
     LoadFigures run(final PeerLoad load) throws IOException {
         send(load, load.logMegabytes() * BYTES_PER_MEGABYTE / load.commandBytes());
-        nodes.killAll();
+        final long nodeBytes = nodes.residentBytes() / setup.nodes();
+nodes.killAll();
         final long startNs = System.nanoTime();
         nodes.start(system, setup, logs, key);
         send(load, 1);
-        return LoadFigures.ofRecovery(load, answeredNs - startNs);
+        return LoadFigures.ofRecovery(load, answeredNs - startNs, nodeBytes);
     }
 
     /** Sends commands with a new client until a number of them is answered. */

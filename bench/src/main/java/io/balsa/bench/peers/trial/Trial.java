@@ -1,5 +1,6 @@
 package io.balsa.bench.peers.trial;
 
+import io.balsa.bench.peers.system.StoreSystem;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
 import io.balsa.bench.stats.LatencySummary;
@@ -92,16 +93,23 @@ public final class Trial {
                 Path.of(plan.folder()),
                 Path.of(plan.buffers()));
         nodes.start(system, setup, output.resolve("nodes"), plan.key());
-        final LoadMeter meter = new LoadMeter(nodes, output);
+        if (system instanceof StoreSystem store && plan.loads().get(0).store() != null) {
+ new StoreMeter(store, nodes, plan).run(setup, this::report);
+ return;
+ }
+ final LoadMeter meter = new LoadMeter(nodes, output);
         warmUp(system, setup);
         for (final PeerLoad load : plan.loads()) {
             if (load.logMegabytes() > 0) {
-                loads.add(new RecoveryMeter(system, setup, nodes, output.resolve("nodes"), plan.key()).run(load));
+                report(new RecoveryMeter(system, setup, nodes, output.resolve("nodes"), plan.key()).run(load));
             } else {
-                loads.add(measure(system, setup, nodes, meter, load));
+                report(measure(system, setup, nodes, meter, load));
             }
-            out.println(words(loads.get(loads.size() - 1)));
-        }
+            } }
+
+    private void report(final LoadFigures figures) {
+        loads.add(figures);
+        out.println(words(figures));
     }
 
     /** Runs every load for a short time. A JVM compiles code again when the load changes, and this takes more processor time than the commands. */

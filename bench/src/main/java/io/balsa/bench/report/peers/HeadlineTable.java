@@ -1,5 +1,6 @@
 package io.balsa.bench.report.peers;
 
+import io.balsa.bench.peers.PeerModules;
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.balsa.BalsaSystem;
@@ -51,10 +52,16 @@ public final class HeadlineTable {
 
     /** Returns the table as Markdown, with its caption, the machine and the commit. */
     public String markdown(final Environment environment) {
-        return MarkdownTables.render(table()) + "\n" + caption() + " Measured with `scripts/bench peers --mode "
-                + (run.plan().durable() ? "durable" : "memory") + "` at commit " + environment.commit7()
+        return MarkdownTables.render(table()) + "\n" + caption() + " Measured with `scripts/bench peers " + option() + "` at commit " + environment.commit7()
                 + (environment.dirty() ? " with local changes" : "") + " on " + MachineFacts.sentence(run, environment)
                 + "\n";
+    }
+
+    private String option() {
+        if (run.plan().balsa().equals(PeerModules.GATEWAY)) {
+            return "--etcd-api";
+        }
+        return run.plan().durable() ? "--mode durable" : "--mode memory";
     }
 
     /** Returns the conditions that apply to all figures. */
@@ -62,7 +69,7 @@ public final class HeadlineTable {
         final List<Integer> sizes = sizes(plan);
         return plan.nodes() + " nodes, " + (plan.clients() == 1 ? "" : plan.clients() + " clients, ")
                 + (plan.durable() ? "synced to disk" : "in memory")
-                + (sizes.size() == 1 ? ", commands of " + sizes.get(0) + " bytes" : "");
+                + (sizes.size() == 1 ? (plan.loads().get(0).store() == null ? ", commands of " : ", values of ") + sizes.get(0) + " bytes" : "");
     }
 
     /** Returns the description of a load. It includes the size of the commands if the loads differ in size. */
@@ -78,7 +85,7 @@ public final class HeadlineTable {
         final List<String> cells = new ArrayList<>(List.of(measure.words() + ", " + words(run.plan(), load)));
         for (final String system : figures.titles().keySet()) {
             final OptionalDouble median = figures.median(system, load, measure);
-            final String ratio = system.equals(BalsaSystem.NAME)
+            final String ratio = system.equals(run.plan().balsa())
                     ? ""
                     : figures.advantage(system, load, measure).words();
             cells.add(

@@ -40,11 +40,11 @@ final class PeerFigures {
 
     /** Returns the measured systems that Balsa can be compared with: none where it has no figures itself. */
     List<String> peers() {
-        if (!titles.containsKey(BalsaSystem.NAME)) {
+        if (!titles.containsKey(run.plan().balsa())) {
             return List.of();
         }
         return titles.keySet().stream()
-                .filter(system -> !system.equals(BalsaSystem.NAME))
+                .filter(system -> !system.equals(run.plan().balsa()))
                 .toList();
     }
 
@@ -78,7 +78,7 @@ final class PeerFigures {
     Advantage advantage(final String peer, final PeerLoad load, final PeerMeasure measure) {
         return Advantage.of(IntStream.rangeClosed(1, run.plan().rounds())
                 .mapToObj(round -> {
-                    final OptionalDouble ours = value(BalsaSystem.NAME, round, load, measure);
+                    final OptionalDouble ours = value(run.plan().balsa(), round, load, measure);
                     final OptionalDouble theirs = value(peer, round, load, measure);
                     return ours.isPresent() && theirs.isPresent()
                             ? OptionalDouble.of(measure.advantage(ours.getAsDouble(), theirs.getAsDouble()))
@@ -100,7 +100,7 @@ final class PeerFigures {
                 .findFirst()
                 .flatMap(trial -> find(trial, load));
         final LatencySummary latency = figures.map(LoadFigures::latency).orElse(null);
-        return latency == null || figures.get().failure() != null
+        return latency == null || figures.get().failure() != null || !measure.isKnown(figures.get())
                 ? OptionalDouble.empty()
                 : OptionalDouble.of(measure.value(figures.get(), latency));
     }

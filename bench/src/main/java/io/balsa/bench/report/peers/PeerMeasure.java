@@ -13,9 +13,11 @@ enum PeerMeasure {
     P99("99% latency"),
     PROCESSOR("processor time per command"),
     FAILOVER("leader killed to next command"),
-    RECOVERY("start of all nodes to next command");
+    RECOVERY("start of all nodes to next command"),
+ MEMORY("memory of a node");
 
     private static final double NS_PER_US = 1e3;
+ private static final double BYTES_PER_MIB = 1 << 20;
 
     private final String words;
 
@@ -32,7 +34,10 @@ enum PeerMeasure {
      * follows from the latency.
      */
     static List<PeerMeasure> of(final PeerLoad load) {
-        if (load.kills()) {
+        if (load.store() != null) {
+ return load.kills() ? List.of(RECOVERY, MEMORY) : List.of(RATE, P99, PROCESSOR);
+}
+if (load.kills()) {
             return List.of(load.killsLeader() ? FAILOVER : RECOVERY);
         }
         if (load.hasRate()) {
@@ -44,11 +49,16 @@ enum PeerMeasure {
     /** Returns whether this is one of the most important figures of a load. */
     boolean isHeadline(final PeerLoad load) {
         return switch (this) {
-            case RATE, FAILOVER, RECOVERY -> true;
+            case RATE, FAILOVER, RECOVERY, MEMORY -> true;
             case MEDIAN -> load.outstanding() == 1;
-            case P99 -> load.hasRate();
+            case P99 -> load.hasRate() || load.store() != null;
             case PROCESSOR -> !load.hasRate();
         };
+    }
+
+    /** Returns whether the machine has told this figure. */
+    boolean isKnown(final LoadFigures figures) {
+        return this != MEMORY || figures.nodeBytes() > 0;
     }
 
     /** Returns the value for a load that has latencies. */
@@ -58,11 +68,16 @@ enum PeerMeasure {
             case MEDIAN, FAILOVER, RECOVERY -> latency.p50Ns();
             case P99 -> latency.p99Ns();
             case PROCESSOR -> figures.nodeMicrosPerCommand() * NS_PER_US;
-        };
+ case MEMORY -> figures.nodeBytes();
+};
     }
 
     String text(final double value) {
-        return this == RATE ? Format.count(value) : Format.time(Math.round(value));
+        return switch (this) {
+ case RATE -> Format.count(value);
+ case MEMORY -> Format.count(value / BYTES_PER_MIB) + " MiB";
+ default -> Format.time(Math.round(value));
+ };
     }
 
     /** Returns how many times one value is better than another. */

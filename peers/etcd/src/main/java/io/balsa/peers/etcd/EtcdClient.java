@@ -38,19 +38,19 @@ final class EtcdClient extends CallbackClient {
         store = client.getKVClient();
     }
 
-    private static Client client(final PeerSetup setup, final int node) {
+    static Client client(final PeerSetup setup, final int node) {
         return Client.builder()
-                .endpoints(EtcdSystem.url(setup, node, EtcdSystem.CLIENT_PORT))
+                .endpoints(EtcdApiSystem.url(setup, node, EtcdApiSystem.CLIENT_PORT))
                 .build();
     }
 
     private static String[] urls(final PeerSetup setup) {
         return IntStream.range(0, setup.nodes())
-                .mapToObj(node -> EtcdSystem.url(setup, node, EtcdSystem.CLIENT_PORT))
+                .mapToObj(node -> EtcdApiSystem.url(setup, node, EtcdApiSystem.CLIENT_PORT))
                 .toArray(String[]::new);
     }
 
-    private static int awaitLeader(final PeerSetup setup) {
+    static int awaitLeader(final PeerSetup setup) {
         final long deadlineNs = System.nanoTime() + PeerSetup.CONNECT_TIMEOUT.toNanos();
         while (System.nanoTime() - deadlineNs < 0) {
             for (int node = 0; node < setup.nodes(); node++) {
@@ -65,7 +65,7 @@ final class EtcdClient extends CallbackClient {
     private static boolean isLeader(final PeerSetup setup, final int node) {
         try (Client asking = client(setup, node)) {
             final StatusResponse status = asking.getMaintenanceClient()
-                    .statusMember(EtcdSystem.url(setup, node, EtcdSystem.CLIENT_PORT))
+                    .statusMember(EtcdApiSystem.url(setup, node, EtcdApiSystem.CLIENT_PORT))
                     .get(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS);
             return status.getLeader() != 0 && status.getHeader().getMemberId() == status.getLeader();
         } catch (final ExecutionException | TimeoutException e) {

@@ -11,9 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The adapter for etcd. It uses the program {@code etcd} from the {@code PATH}. */
-public final class EtcdSystem implements PeerSystem {
-    static final int CLIENT_PORT = 0;
-    private static final int PEER_PORT = 1;
+public final class EtcdSystem extends EtcdApiSystem {
     private static final String VERSION = "etcd Version: ";
 
     /** Called by the service loader. */
@@ -61,14 +59,7 @@ public final class EtcdSystem implements PeerSystem {
                 "--log-level=warn");
     }
 
-    @Override
-    public PeerClient connect(final PeerSetup setup, final int commandBytes) {
-        return new EtcdClient(setup, commandBytes);
-    }
-
-    static String url(final PeerSetup setup, final int node, final int port) {
-        return "http://" + setup.address(node, port);
-    }
+    
 
     private static String nodeName(final int node) {
         return "node-" + node;

@@ -1,0 +1,66 @@
+package io.balsa.peers.etcd;
+
+import io.balsa.bench.peers.system.PeerClient;
+import io.balsa.bench.peers.system.PeerSetup;
+import io.balsa.bench.peers.system.StoreLoad;
+import io.balsa.bench.peers.system.StoreSystem;
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.op.Op;
+import io.etcd.jetcd.options.PutOption;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
+
+/** A system that serves etcd's API. All such systems have the same clients. */
+abstract class EtcdApiSystem implements StoreSystem {
+    static final int CLIENT_PORT = 0;
+    static final int PEER_PORT = 1;
+
+    /** The most that etcd accepts in a transaction. */
+    private static final int KEYS_PER_TXN = 128;
+
+    private static final int OUTSTANDING_TXNS = 8;
+
+    @Override
+    public final PeerClient connect(final PeerSetup setup, final int commandBytes) {
+        return new EtcdClient(setup, commandBytes);
+    }
+
+    @Override
+    public final PeerClient connect(final PeerSetup setup, final StoreLoad load, final int valueBytes) {
+        final int leader = EtcdClient.awaitLeader(setup);
+        return new StoreClients(
+                new InetSocketAddress(PeerSetup.HOST, setup.port(leader, CLIENT_PORT)),
+                leader,
+                setup.clients(),
+                new StoreRequests(load, valueBytes));
+    }
+
+    @Override
+    public final void fill(final PeerSetup setup, final int keys, final int valueBytes) {
+        final ByteSequence value = ByteSequence.from(new byte[valueBytes]);
+        final Queue<CompletableFuture<?>> outstanding = new ArrayDeque<>();
+        try (Client client = EtcdClient.client(setup, EtcdClient.awaitLeader(setup))) {
+            for (int first = 0; first < keys; first += KEYS_PER_TXN) {
+                final Op[] puts = IntStream.range(first, Math.min(keys, first + KEYS_PER_TXN))
+                        .mapToObj(key -> Op.put(ByteSequence.from(StoreRequests.key(key)), value, PutOption.DEFAULT))
+                        .toArray(Op[]::new);
+                outstanding.add(client.getKVClient().txn().Then(puts).commit());
+                if (outstanding.size() == OUTSTANDING_TXNS) {
+                    outstanding.remove().join();
+                }
+            }
+            outstanding.forEach(CompletableFuture::join);
+        } catch (final CompletionException e) {
+            throw new IllegalStateException("the store does not accept its keys: cause=" + e.getCause(), e);
+        }
+    }
+
+    static String url(final PeerSetup setup, final int node, final int port) {
+        return "http://" + setup.address(node, port);
+    }
+}
