@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
  *
  * <pre>
  *   new changes, read once ---> KvWatchIndex ---> all watchers that are up to date
- *   older changes, read for each watcher alone ---> the others, until they are up to date, too
+ *   older changes, read for each position ---> the others, until they are up to date, too
  * </pre>
  *
  * <p>A watcher is only a position in the history. Changes are never queued for it, so a slow watcher uses no memory and does not delay the
@@ -42,6 +42,9 @@ public final class KvWatchHub implements AutoCloseable {
     private boolean isShared = true;
     /** First revision that is not handed out to the watchers that are up to date. */
     private volatile long nextRevision;
+
+    /** Set before the hub reads changes, so it misses none that {@link #wake} did not tell it about. */
+    private volatile boolean hasWatches;
 
     private volatile boolean isClosed;
 
@@ -74,14 +77,16 @@ public final class KvWatchHub implements AutoCloseable {
 
     /** Looks for new changes now. Never blocks. */
     public void wake() {
-        LockSupport.unpark(thread);
+        if (hasWatches) {
+            LockSupport.unpark(thread);
+        }
     }
 
     /** Ends all watches. */
     @Override
     public void close() {
         isClosed = true;
-        wake();
+        LockSupport.unpark(thread);
     }
 
     /** Returns the revision up to which all changes are handed out to the watchers that are up to date. */
@@ -102,7 +107,7 @@ public final class KvWatchHub implements AutoCloseable {
 
     private void submit(final Runnable task) {
         tasks.add(task);
-        wake();
+        LockSupport.unpark(thread);
     }
 
     private void run() {
@@ -111,6 +116,7 @@ public final class KvWatchHub implements AutoCloseable {
             for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
                 task.run();
             }
+            hasWatches = !current.isEmpty() || !behind.isEmpty();
             try {
                 final boolean hasWorked = follow() | catchUp();
                 pauseNs = hasWorked ? FIRST_PAUSE_NS : Math.min(2 * pauseNs, maxPauseNs);
@@ -164,33 +170,54 @@ public final class KvWatchHub implements AutoCloseable {
         return hasMoved;
     }
 
-    /** Reads older changes for each watcher that is behind. Returns whether one of them has come further. */
+    /** Reads older changes for the watchers that are behind, once for all at the same position. Returns whether one has come further. */
     private boolean catchUp() {
+        final Map<List<Object>, List<KvWatch>> positions = new LinkedHashMap<>();
+        for (final KvWatch watch : behind) {
+            if (!watch.isPaused && !watch.isClosed()) {
+                final List<Object> position =
+                        List.of(KvWatchIndex.name(watch.range()), watch.nextRevision(), watch.withPrevious());
+                positions.computeIfAbsent(position, added -> new ArrayList<>()).add(watch);
+            }
+        }
         boolean hasWorked = false;
-        for (final KvWatch watch : List.copyOf(behind)) {
+        for (final List<KvWatch> watches : positions.values()) {
+            watches.forEach(watch -> watch.isPaused = !watch.watcher().isReady());
+            watches.removeIf(watch -> watch.isPaused);
             try {
-                hasWorked |= !watch.isPaused && !watch.isClosed() && catchUp(watch);
+                hasWorked |= !watches.isEmpty() && catchUp(watches);
             } catch (final KvException e) {
-                // The others continue. This one does, too, as soon as its user has the rights.
+                // The others continue. These do, too, as soon as their user has the rights.
                 LOG.log(System.Logger.Level.DEBUG, "the store rejects a watch; trying again", e);
             }
         }
         return hasWorked;
     }
 
-    private boolean catchUp(final KvWatch watch) {
+    private boolean catchUp(final List<KvWatch> watches) {
+        final KvWatch first = watches.get(0);
         final KvChanges part;
         try {
-            part = reader.read(watch.range(), watch.nextRevision(), watch.withPrevious());
+            part = reader.read(first.range(), first.nextRevision(), first.withPrevious());
         } catch (final KvException e) {
             if (e.status() != KvStatus.COMPACTED) {
                 throw e;
             }
-            behind.remove(watch);
-            watch.end();
-            watch.watcher().onCompacted(e.revision());
+            for (final KvWatch watch : watches) {
+                behind.remove(watch);
+                watch.end();
+                watch.watcher().onCompacted(e.revision());
+            }
             return true;
         }
+        boolean hasMoved = false;
+        for (final KvWatch watch : watches) {
+            hasMoved |= advance(watch, part);
+        }
+        return hasMoved;
+    }
+
+    private boolean advance(final KvWatch watch, final KvChanges part) {
         if (!part.changes().isEmpty() && !offer(watch, part.changes(), part.nextRevision())) {
             watch.isPaused = true;
             return false;

@@ -145,7 +145,8 @@ final class KvWatchIndex {
         return segments.subMap(from, true, Arrays.compareUnsigned(from, end) < 0 ? end : from, false);
     }
 
-    private static List<Object> name(final KvRange range) {
+    /** Returns a value that is equal for equal ranges. */
+    static List<Object> name(final KvRange range) {
         return List.of(ByteBuffer.wrap(range.from()), ByteBuffer.wrap(range.to()), range.isOneKey());
     }
 }

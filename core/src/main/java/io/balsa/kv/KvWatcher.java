@@ -20,4 +20,12 @@ public interface KvWatcher {
      * @param oldestRevision first revision whose changes are still known
      */
     void onCompacted(long oldestRevision);
+
+    /**
+     * Returns whether the watcher would accept changes now. If not, its older changes are not read until {@link KvWatch#resume}. This saves many
+     * queries if many watchers are busy.
+     */
+    default boolean isReady() {
+        return true;
+    }
 }

@@ -15,8 +15,11 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -325,6 +328,56 @@ class KvWatchHubTest {
         final Thread hub = Objects.requireNonNull(caller.get());
         hub.join(10_000);
         assertThat(hub.isAlive()).isFalse();
+    }
+
+    @Test
+    void shouldReadOlderChangesOnceForWatchersAtTheSamePositionAndNotForBusyOnes() {
+        final KvHarness kv = new KvHarness();
+        final KvClient client = KvHistoryTest.clientOf(kv);
+        kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+        client.limitHistory(HistoryLimits.EVERYTHING);
+        client.put(new byte[1], new byte[0]);
+        final AtomicInteger answersWithChanges = new AtomicInteger();
+        final AtomicInteger served = new AtomicInteger();
+        final AtomicInteger asked = new AtomicInteger();
+        final AtomicBoolean isReady = new AtomicBoolean();
+        final List<KvWatch> watches = new CopyOnWriteArrayList<>();
+        final KvWatcher watcher = new KvWatcher() {
+            @Override
+            public boolean isReady() {
+                if (asked.incrementAndGet() == 100) {
+                    // On the thread of the hub, so that all watches continue together.
+                    Spin.until(() -> watches.size() == 100);
+                    watches.forEach(KvWatch::resume);
+                    return isReady.getAndSet(true);
+                }
+                return isReady.get();
+            }
+
+            @Override
+            public boolean onChanges(final List<KvChange> changes, final long revision) {
+                return served.incrementAndGet() > 0;
+            }
+
+            @Override
+            public void onCompacted(final long oldestRevision) {
+                throw new AssertionError("nothing was forgotten");
+            }
+        };
+        final UnaryOperator<byte[]> counting = query -> {
+            final byte[] response = query(kv, query);
+            answersWithChanges.addAndGet(KvChanges.decode(response).changes().isEmpty() ? 0 : 1);
+            return response;
+        };
+
+        try (KvWatchHub hub = new KvWatchHub(counting, 1)) {
+            for (int i = 0; i < 100; i++) {
+                watches.add(hub.watch(KvRange.all(), 2, false, watcher));
+            }
+            Spin.until(() -> served.get() == 100);
+        }
+
+        assertThat(answersWithChanges).hasValue(1);
     }
 
     private static KvRights.Permission permission(final String prefix) {
