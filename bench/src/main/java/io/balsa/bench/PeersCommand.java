@@ -1,6 +1,5 @@
 package io.balsa.bench;
 
-import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.PeerModules;
 import io.balsa.bench.peers.PeersDirectory;
 import io.balsa.bench.peers.PeersPlan;
@@ -8,6 +7,7 @@ import io.balsa.bench.peers.PeersRecord;
 import io.balsa.bench.peers.PeersRun;
 import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.JvmCommand;
+import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.report.peers.HeadlineTable;
 import io.balsa.bench.report.peers.PeersPage;
@@ -142,8 +142,10 @@ final class PeersCommand implements Callable<Integer> {
     @Option(
             names = "--clients",
             paramLabel = "N",
-            description = "Number of clients that share each load, 1 to 1000. Each client has its own connection. Default:" + " 1, or 100 with --etcd-api.")
- private @Nullable Integer givenClients;
+            description =
+                    "Number of clients that share each load, 1 to 1000. Each client has its own connection. Default:"
+                            + " 1, or 100 with --etcd-api.")
+    private @Nullable Integer givenClients;
 
     @Option(
             names = "--failover",
@@ -164,8 +166,9 @@ final class PeersCommand implements Callable<Integer> {
 
     @Option(
             names = "--etcd-api",
-            description = "Compare the key-value store with etcd, through etcd's API and with the same client: puts, range"
-                    + " reads and 1,000 watchers on 100,000 keys, then recovery and memory with a million keys.")
+            description =
+                    "Compare the key-value store with etcd, through etcd's API and with the same client: puts, range"
+                            + " reads and 1,000 watchers on 100,000 keys, then recovery and memory with a million keys.")
     private boolean etcdApi;
 
     @Option(
@@ -200,7 +203,8 @@ final class PeersCommand implements Callable<Integer> {
                 "--mode " + mode + ": the data would lie " + (plan.durable() ? "in memory" : "on a disk") + ": folder="
                         + data + "; choose another directory with --data-dir");
         final Instant startedAt = Instant.now();
-        final PeersDirectory directory = PeersDirectory.create(runs, startedAt, (etcdApi ? "etcd-api" : mode) + "-" + environment.commit7());
+        final PeersDirectory directory =
+                PeersDirectory.create(runs, startedAt, (etcdApi ? "etcd-api" : mode) + "-" + environment.commit7());
         directory.write(environment);
         System.out.printf(
                 "%s, about %.0f minutes, results in %s%n",
@@ -231,8 +235,9 @@ final class PeersCommand implements Callable<Integer> {
 
     private List<String> systems(final PeerModules modules) throws IOException {
         if (etcdApi) {
- return List.of(PeerModules.GATEWAY, PeerModules.ETCD); }
- final List<String> known = modules.systems();
+            return List.of(PeerModules.GATEWAY, PeerModules.ETCD);
+        }
+        final List<String> known = modules.systems();
         if (with == null) {
             return known;
         }
@@ -256,8 +261,10 @@ final class PeersCommand implements Callable<Integer> {
         check(recovery >= 0 && recovery <= MOST_MEGABYTES, "--recovery: expected=0 to " + MOST_MEGABYTES);
         check(!failover || recovery == 0, "--failover, --recovery: give only one of them");
         if (etcdApi) {
- return storeLoads(); }
- if (failover) { return List.of(PeerLoad.failover(bytes.get(0)));
+            return storeLoads();
+        }
+        if (failover) {
+            return List.of(PeerLoad.failover(bytes.get(0)));
         }
         if (recovery > 0) {
             return List.of(PeerLoad.recovery(recovery, bytes.get(0)));
@@ -276,11 +283,18 @@ final class PeersCommand implements Callable<Integer> {
     }
 
     private List<PeerLoad> storeLoads() {
-        for (final String option : List.of("--with", "--mode", "--outstanding", "--rates", "--failover", "--recovery")) {
-            check(!spec.commandLine().getParseResult().hasMatchedOption(option), "--etcd-api, " + option + ": give only one of them");
+        for (final String option :
+                List.of("--with", "--mode", "--outstanding", "--rates", "--failover", "--recovery")) {
+            check(
+                    !spec.commandLine().getParseResult().hasMatchedOption(option),
+                    "--etcd-api, " + option + ": give only one of them");
         }
-        check(bytes.size() == 1 && bytes.get(0) <= MOST_VALUE_BYTES, "--bytes: expected=one size up to " + MOST_VALUE_BYTES + " with --etcd-api");
-        return STORE_LOADS.stream().map(load -> PeerLoad.onStore(load, clients(), bytes.get(0))).toList();
+        check(
+                bytes.size() == 1 && bytes.get(0) <= MOST_VALUE_BYTES,
+                "--bytes: expected=one size up to " + MOST_VALUE_BYTES + " with --etcd-api");
+        return STORE_LOADS.stream()
+                .map(load -> PeerLoad.onStore(load, clients(), bytes.get(0)))
+                .toList();
     }
 
     private void check(final boolean holds, final String otherwise) {

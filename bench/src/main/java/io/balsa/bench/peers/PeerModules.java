@@ -72,8 +72,9 @@ public final class PeerModules {
             return System.getProperty("java.class.path");
         }
         if (system.equals(GATEWAY)) {
- return classPath(ETCD); }
- final Path built = home.resolve(FOLDER).resolve(system).resolve(CLASS_PATH);
+            return classPath(ETCD);
+        }
+        final Path built = home.resolve(FOLDER).resolve(system).resolve(CLASS_PATH);
         if (isStale(system, built)) {
             progress.accept(
                     "building " + FOLDER + "/" + system + ", about 20 s, longer the first time: Maven downloads it");

@@ -25,7 +25,10 @@ public record PeersPlan(
         List<PeerLoad> loads,
         double seconds) {
     /** In this time, the JVM compiles most of the code. */
-    static final double FIRST_WARMUP_SECONDS = 12;
+    private static final double FIRST_WARMUP_SECONDS = 12;
+
+    /** The same for loads on a store, which run much more code. */
+    private static final double FIRST_STORE_WARMUP_SECONDS = 20;
 
     static final double WARMUP_SECONDS = 1.5;
 
@@ -43,12 +46,24 @@ public record PeersPlan(
         return systems.get(0);
     }
 
+    /** Returns how long all loads together run before the first measurement. */
+    double firstWarmupSeconds() {
+        return loads.get(0).store() == null ? FIRST_WARMUP_SECONDS : FIRST_STORE_WARMUP_SECONDS;
+    }
+
     /** Returns the approximate duration of one system in one round. */
     double trialSeconds() {
         final double writingSeconds =
                 loads.stream().mapToInt(PeerLoad::logMegabytes).sum() / MEGABYTES_PER_SECOND;
-        final int keys = loads.stream().mapToInt(load -> load.store() == null ? 0 : load.store().keys()).max().orElse(0);
- return writingSeconds + keys / KEYS_PER_SECOND + START_SECONDS + FIRST_WARMUP_SECONDS + loads.size() * (WARMUP_SECONDS + seconds);
+        final int keys = loads.stream()
+                .mapToInt(load -> load.store() == null ? 0 : load.store().keys())
+                .max()
+                .orElse(0);
+        return writingSeconds
+                + keys / KEYS_PER_SECOND
+                + START_SECONDS
+                + firstWarmupSeconds()
+                + loads.size() * (WARMUP_SECONDS + seconds);
     }
 
     /** Returns the approximate duration of the run. */

@@ -36,8 +36,7 @@ public record PeersRecord(
                     fields.putNull("stalls");
                 }
                 fields.at("/plan/loads").forEach(PeersRecord::upgradeLoad);
-                fields.at("/trials")
-                        .forEach(trial -> trial.at("/loads").forEach(PeersRecord::upgradeFigures));
+                fields.at("/trials").forEach(trial -> trial.at("/loads").forEach(PeersRecord::upgradeFigures));
             });
 
     private static void upgradeFigures(final JsonNode figures) {

@@ -110,7 +110,7 @@ public final class PeersRun {
                         plan.clients(),
                         plan.durable(),
                         plan.loads(),
-                        PeersPlan.FIRST_WARMUP_SECONDS,
+                        plan.firstWarmupSeconds(),
                         PeersPlan.WARMUP_SECONDS,
                         plan.seconds(),
                         folders.data(key).toString(),

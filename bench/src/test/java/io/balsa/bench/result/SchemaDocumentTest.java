@@ -1,6 +1,5 @@
 package io.balsa.bench.result;
 
-import io.balsa.bench.peers.system.StoreLoad;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.cluster.ClusterEvent;
@@ -11,6 +10,7 @@ import io.balsa.bench.election.ElectionTimes;
 import io.balsa.bench.election.Span;
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.PeersRecord;
+import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.PeerTrial;
@@ -99,7 +99,7 @@ class SchemaDocumentTest {
             Map.entry(PeersRecord.class, "peers.json"),
             Map.entry(StallProbe.Stalls.class, "stalls"),
             Map.entry(PeersPlan.class, "peers plan"),
-Map.entry(StoreLoad.class, "store loads"),
+            Map.entry(StoreLoad.class, "store loads"),
             Map.entry(PeerLoad.class, "peer loads"),
             Map.entry(PeersRecord.Missing.class, "missing peers"),
             Map.entry(PeerTrial.class, "peer trials"),

@@ -28,7 +28,9 @@ public record LoadFigures(
         double nodeMicrosPerCommand,
         double clientMicrosPerCommand,
         double refusedShare,
-        double otherShare, long nodeBytes, String hlog) {
+        double otherShare,
+        long nodeBytes,
+        String hlog) {
     /**
      * Returns the results of a load that killed nodes.
      *

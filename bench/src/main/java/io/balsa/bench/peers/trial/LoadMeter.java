@@ -186,7 +186,8 @@ final class LoadMeter {
                 nodesNs / NS_PER_US / commands,
                 clientNs / NS_PER_US / commands,
                 refused.orElse(0.0),
-                others.orElse(0.0), 0,
+                others.orElse(0.0),
+                0,
                 hlog);
     }
 }

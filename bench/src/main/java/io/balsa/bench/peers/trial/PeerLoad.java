@@ -1,9 +1,9 @@
 package io.balsa.bench.peers.trial;
 
-import org.jspecify.annotations.Nullable;
 import io.balsa.bench.peers.system.StoreLoad;
 import io.balsa.compare.report.Format;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One load, which is the same for every system.
@@ -16,7 +16,13 @@ import java.util.Locale;
  *     next answered command is measured. 0 for other loads
  * @param store what the load does in a key-value store, whose values then have the size of a command; null if it sends plain commands
  */
-public record PeerLoad(int outstanding, int ratePerSecond, int commandBytes, boolean killsLeader, int logMegabytes, @Nullable StoreLoad store) {
+public record PeerLoad(
+        int outstanding,
+        int ratePerSecond,
+        int commandBytes,
+        boolean killsLeader,
+        int logMegabytes,
+        @Nullable StoreLoad store) {
     private static final int FAILOVER_RATE = 1_000;
     private static final int RECOVERY_OUTSTANDING = 256;
 
@@ -47,7 +53,9 @@ public record PeerLoad(int outstanding, int ratePerSecond, int commandBytes, boo
 
     /** Returns a name such as {@code closed-256-256b}, which is unique among the loads of a run. Its files have the same name. */
     public String key() {
- if (store != null) { return store.key(); }
+        if (store != null) {
+            return store.key();
+        }
         if (logMegabytes > 0) {
             return "recovery-" + logMegabytes + "mb-" + commandBytes + "b";
         }
@@ -57,7 +65,9 @@ public record PeerLoad(int outstanding, int ratePerSecond, int commandBytes, boo
 
     /** Returns a description of the load. */
     public String words() {
- if (store != null) { return store.words(); }
+        if (store != null) {
+            return store.words();
+        }
         if (logMegabytes > 0) {
             return Format.count(logMegabytes) + " MB of log";
         }

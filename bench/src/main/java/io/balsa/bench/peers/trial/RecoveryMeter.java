@@ -60,7 +60,7 @@ final class RecoveryMeter implements CommandPort.AnswerHandler {
     LoadFigures run(final PeerLoad load) throws IOException {
         send(load, load.logMegabytes() * BYTES_PER_MEGABYTE / load.commandBytes());
         final long nodeBytes = nodes.residentBytes() / setup.nodes();
-nodes.killAll();
+        nodes.killAll();
         final long startNs = System.nanoTime();
         nodes.start(system, setup, logs, key);
         send(load, 1);

@@ -1,8 +1,8 @@
 package io.balsa.bench.peers.trial;
 
-import io.balsa.bench.peers.system.StoreSystem;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
+import io.balsa.bench.peers.system.StoreSystem;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.compare.result.Json;
 import java.io.IOException;
@@ -94,10 +94,10 @@ public final class Trial {
                 Path.of(plan.buffers()));
         nodes.start(system, setup, output.resolve("nodes"), plan.key());
         if (system instanceof StoreSystem store && plan.loads().get(0).store() != null) {
- new StoreMeter(store, nodes, plan).run(setup, this::report);
- return;
- }
- final LoadMeter meter = new LoadMeter(nodes, output);
+            new StoreMeter(store, nodes, plan).run(setup, this::report);
+            return;
+        }
+        final LoadMeter meter = new LoadMeter(nodes, output);
         warmUp(system, setup);
         for (final PeerLoad load : plan.loads()) {
             if (load.logMegabytes() > 0) {
@@ -105,7 +105,8 @@ public final class Trial {
             } else {
                 report(measure(system, setup, nodes, meter, load));
             }
-            } }
+        }
+    }
 
     private void report(final LoadFigures figures) {
         loads.add(figures);

@@ -3,7 +3,6 @@ package io.balsa.bench.report.peers;
 import io.balsa.bench.peers.PeerModules;
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.PeersRecord;
-import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.compare.environment.Environment;
 import io.balsa.compare.report.Format;
@@ -52,7 +51,8 @@ public final class HeadlineTable {
 
     /** Returns the table as Markdown, with its caption, the machine and the commit. */
     public String markdown(final Environment environment) {
-        return MarkdownTables.render(table()) + "\n" + caption() + " Measured with `scripts/bench peers " + option() + "` at commit " + environment.commit7()
+        return MarkdownTables.render(table()) + "\n" + caption() + " Measured with `scripts/bench peers " + option()
+                + "` at commit " + environment.commit7()
                 + (environment.dirty() ? " with local changes" : "") + " on " + MachineFacts.sentence(run, environment)
                 + "\n";
     }
@@ -69,7 +69,10 @@ public final class HeadlineTable {
         final List<Integer> sizes = sizes(plan);
         return plan.nodes() + " nodes, " + (plan.clients() == 1 ? "" : plan.clients() + " clients, ")
                 + (plan.durable() ? "synced to disk" : "in memory")
-                + (sizes.size() == 1 ? (plan.loads().get(0).store() == null ? ", commands of " : ", values of ") + sizes.get(0) + " bytes" : "");
+                + (sizes.size() == 1
+                        ? (plan.loads().get(0).store() == null ? ", commands of " : ", values of ") + sizes.get(0)
+                                + " bytes"
+                        : "");
     }
 
     /** Returns the description of a load. It includes the size of the commands if the loads differ in size. */

@@ -2,7 +2,6 @@ package io.balsa.bench.report.peers;
 
 import io.balsa.bench.peers.PeersPlan;
 import io.balsa.bench.peers.PeersRecord;
-import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.PeerTrial;

@@ -14,10 +14,10 @@ enum PeerMeasure {
     PROCESSOR("processor time per command"),
     FAILOVER("leader killed to next command"),
     RECOVERY("start of all nodes to next command"),
- MEMORY("memory of a node");
+    MEMORY("memory of a node");
 
     private static final double NS_PER_US = 1e3;
- private static final double BYTES_PER_MIB = 1 << 20;
+    private static final double BYTES_PER_MIB = 1 << 20;
 
     private final String words;
 
@@ -35,9 +35,9 @@ enum PeerMeasure {
      */
     static List<PeerMeasure> of(final PeerLoad load) {
         if (load.store() != null) {
- return load.kills() ? List.of(RECOVERY, MEMORY) : List.of(RATE, P99, PROCESSOR);
-}
-if (load.kills()) {
+            return load.kills() ? List.of(RECOVERY, MEMORY) : List.of(RATE, P99, PROCESSOR);
+        }
+        if (load.kills()) {
             return List.of(load.killsLeader() ? FAILOVER : RECOVERY);
         }
         if (load.hasRate()) {
@@ -68,16 +68,16 @@ if (load.kills()) {
             case MEDIAN, FAILOVER, RECOVERY -> latency.p50Ns();
             case P99 -> latency.p99Ns();
             case PROCESSOR -> figures.nodeMicrosPerCommand() * NS_PER_US;
- case MEMORY -> figures.nodeBytes();
-};
+            case MEMORY -> figures.nodeBytes();
+        };
     }
 
     String text(final double value) {
         return switch (this) {
- case RATE -> Format.count(value);
- case MEMORY -> Format.count(value / BYTES_PER_MIB) + " MiB";
- default -> Format.time(Math.round(value));
- };
+            case RATE -> Format.count(value);
+            case MEMORY -> Format.count(value / BYTES_PER_MIB) + " MiB";
+            default -> Format.time(Math.round(value));
+        };
     }
 
     /** Returns how many times one value is better than another. */

@@ -95,7 +95,8 @@ public final class PeersPage {
      */
     private List<Chart> curves() throws IOException {
         final List<Chart> charts = new ArrayList<>();
-        for (final PeerLoad load : figures.loads().stream().filter(each -> !each.kills()).toList()) {
+        for (final PeerLoad load :
+                figures.loads().stream().filter(each -> !each.kills()).toList()) {
             final List<Chart.Series> series = new ArrayList<>();
             final List<String> systems = List.copyOf(figures.titles().keySet());
             for (int i = 0; i < systems.size(); i++) {

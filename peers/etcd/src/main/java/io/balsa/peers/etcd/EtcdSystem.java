@@ -2,9 +2,7 @@ package io.balsa.peers.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.bench.peers.system.PeerClient;
 import io.balsa.bench.peers.system.PeerSetup;
-import io.balsa.bench.peers.system.PeerSystem;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -58,8 +56,6 @@ public final class EtcdSystem extends EtcdApiSystem {
                 "--logger=zap",
                 "--log-level=warn");
     }
-
-    
 
     private static String nodeName(final int node) {
         return "node-" + node;

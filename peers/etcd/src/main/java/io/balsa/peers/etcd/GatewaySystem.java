@@ -3,7 +3,6 @@ package io.balsa.peers.etcd;
 import io.balsa.bench.peers.PeerModules;
 import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.kv.KvServer;
-import io.balsa.kv.tools.NodeProfile;
 import io.balsa.node.NodeSetting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Balsa's key-value store with its gateway for clients of etcd. The nodes have the flags with which {@code scripts/cluster} starts them. */
+/** Balsa's key-value store with its gateway for clients of etcd. The nodes have the flags with which {@code scripts/node} starts them. */
 public final class GatewaySystem extends EtcdApiSystem {
     private static final int NATIVE_PORT = 2;
 
@@ -41,7 +40,7 @@ public final class GatewaySystem extends EtcdApiSystem {
         }
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(NodeProfile.ofDefaults().jvmArguments());
+        command.addAll(List.of("-XX:+UseSerialGC", "-Xmx256m", "-XX:MaxDirectMemorySize=4g"));
         command.add("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED");
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), KvServer.class.getName()));
         command.addAll(List.of("--config", settings.toString()));

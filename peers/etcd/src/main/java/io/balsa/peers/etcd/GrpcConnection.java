@@ -110,8 +110,8 @@ final class GrpcConnection implements AutoCloseable {
     private void headers(final int id, final String method, final int form) {
         final int start = out.position();
         frame(0, HEADERS, END_HEADERS, id).put((byte) (INDEXED | POST)).put((byte) (INDEXED | HTTP));
-        final List<String> fields =
-                List.of(":path", method, ":authority", "localhost", "content-type", "application/grpc", "te", "trailers");
+        final List<String> fields = List.of(
+                ":path", method, ":authority", "localhost", "content-type", "application/grpc", "te", "trailers");
         for (int i = 0; i < fields.size(); i += 2) {
             if (form == INDEXED) {
                 out.put((byte) (INDEXED | (NEWEST_REMEMBERED + (fields.size() - i) / 2 - 1)));
@@ -201,7 +201,8 @@ final class GrpcConnection implements AutoCloseable {
         all.put(payload).flip();
         while (all.remaining() >= MESSAGE_PREFIX_LENGTH
                 && all.remaining() >= MESSAGE_PREFIX_LENGTH + all.getInt(all.position() + 1)) {
-            final ByteBuffer message = all.slice(all.position() + MESSAGE_PREFIX_LENGTH, all.getInt(all.position() + 1));
+            final ByteBuffer message =
+                    all.slice(all.position() + MESSAGE_PREFIX_LENGTH, all.getInt(all.position() + 1));
             all.position(all.position() + MESSAGE_PREFIX_LENGTH + message.remaining());
             if (id == WATCH_STREAM) {
                 listener.onWatchAnswer(message);
