@@ -27,8 +27,8 @@ interface ApiCall<A> {
     /** Returns whether the client has ended the call. */
     boolean isCancelled();
 
-    /** Returns whether the client reads fast enough, so that the next answer will not wait in memory for long. */
-    boolean isReady();
+    /** Returns whether the client reads fast enough, so that an answer of about this length will not wait in memory for long. */
+    boolean isReady(long bytes);
 
     /**
      * What the client does in a call. Calls on one thread at a time.
@@ -42,7 +42,7 @@ interface ApiCall<A> {
         /** The client will send no more requests. It may still wait for answers. */
         void onLastRequest();
 
-        /** {@link #isReady} has become true. */
+        /** {@link #isReady} has returned false, and may be true now. */
         default void onReady() {}
 
         /** The client is gone or has ended the call. */

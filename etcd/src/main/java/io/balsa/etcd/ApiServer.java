@@ -1,24 +1,28 @@
 package io.balsa.etcd;
 
-import io.grpc.Server;
-import io.grpc.netty.NettyServerBuilder;
+import io.balsa.etcd.grpc.GrpcServer;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The port of the gateway. It serves gRPC and, for connections that speak HTTP/1.1, JSON.
@@ -29,13 +33,13 @@ final class ApiServer implements AutoCloseable {
     /** etcd, too, accepts this many bytes more than its limit for a request, and then decides about the request itself. */
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
-    private static final int CLOSE_TIMEOUT_S = 5;
-    private static final int MIN_KEEP_ALIVE_S = 5;
+    /** Requests may use this part of the heap, and answers another one. The gateway copies a request twice on its way to the store. */
+    private static final int HEAP_PARTS = 6;
 
-    private final EventLoopGroup acceptor = group(1);
+    private static final int CLOSE_TIMEOUT_S = 5;
+
     private final EventLoopGroup workers;
-    private final ChannelGroup httpChannels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-    private final Server server;
+    private final int port;
 
     /**
      * Opens the port.
@@ -51,56 +55,61 @@ final class ApiServer implements AutoCloseable {
             final List<ApiMethod<?, ?>> methods,
             final Map<String, Supplier<HttpPage>> pages)
             throws IOException {
-        workers = group(threads);
-        final Map<String, ApiMethod<?, ?>> methodsByPath = HttpCalls.byPath(methods);
-        final int maxMessageBytes = settings.maxRequestBytes() + OVERHEAD_BYTES;
-        final NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
-                .channelType(NioServerSocketChannel.class)
-                .bossEventLoopGroup(acceptor)
-                .workerEventLoopGroup(workers)
-                .directExecutor()
-                .maxInboundMessageSize(maxMessageBytes)
-                .permitKeepAliveTime(MIN_KEEP_ALIVE_S, TimeUnit.SECONDS)
-                .permitKeepAliveWithoutCalls(true)
-                .protocolNegotiator(new HttpDetector(
-                        settings.tls(),
-                        channel -> serveHttp(channel, maxMessageBytes, new HttpCalls(methodsByPath, pages))));
-        GrpcCalls.services(methods).forEach(builder::addService);
-        server = builder.build();
-        try {
-            server.start();
-        } catch (final IOException e) {
-            close();
-            throw e;
-        }
-    }
-
-    private static EventLoopGroup group(final int threads) {
-        return new MultiThreadIoEventLoopGroup(
+        workers = new MultiThreadIoEventLoopGroup(
                 threads, new DefaultThreadFactory("balsa-etcd", true), NioIoHandler.newFactory());
-    }
-
-    private void serveHttp(final Channel channel, final int maxBytes, final HttpCalls calls) {
-        httpChannels.add(channel);
-        channel.pipeline().addLast(new HttpServerCodec(), new HttpObjectAggregator(maxBytes), calls);
+        final int maxMessageBytes = settings.maxRequestBytes() + OVERHEAD_BYTES;
+        final long roomBytes =
+                Math.max(2L * maxMessageBytes, Runtime.getRuntime().maxMemory() / HEAP_PARTS);
+        final GrpcServer grpc = new GrpcServer(maxMessageBytes, roomBytes, new GrpcCalls(methods)::start);
+        final Map<String, ApiMethod<?, ?>> methodsByPath = HttpCalls.byPath(methods);
+        final Supplier<HttpDetector> detectors = () -> new HttpDetector(grpc::serve, channel -> channel.pipeline()
+                .addLast(
+                        new HttpServerCodec(),
+                        new HttpObjectAggregator(maxMessageBytes),
+                        new HttpCalls(methodsByPath, pages)));
+        final ChannelFuture bound = new ServerBootstrap()
+                .group(workers)
+                .channel(NioServerSocketChannel.class)
+                .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
+                .childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childHandler(new Connections(settings.tls(), detectors))
+                .bind(address)
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            close();
+            throw new IOException(bound.cause().toString(), bound.cause());
+        }
+        port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
+        final Future<?> unused = workers.scheduleWithFixedDelay(grpc::sweep, 1, 1, TimeUnit.SECONDS);
     }
 
     /** Returns the port on which the server listens. */
     int port() {
-        return server.getPort();
+        return port;
     }
 
     /** Closes the port and all connections. */
     @Override
     public void close() {
-        server.shutdownNow();
-        httpChannels.close().awaitUninterruptibly(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
-        try {
-            server.awaitTermination(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        acceptor.shutdownGracefully(0, CLOSE_TIMEOUT_S, TimeUnit.SECONDS).awaitUninterruptibly();
         workers.shutdownGracefully(0, CLOSE_TIMEOUT_S, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+
+    /** Prepares each new connection. */
+    private static final class Connections extends ChannelInitializer<Channel> {
+        private final @Nullable SslContext tls;
+        private final Supplier<HttpDetector> detectors;
+
+        Connections(final @Nullable SslContext tls, final Supplier<HttpDetector> detectors) {
+            this.tls = tls;
+            this.detectors = detectors;
+        }
+
+        @Override
+        protected void initChannel(final Channel channel) {
+            if (tls != null) {
+                channel.pipeline().addLast(tls.newHandler(channel.alloc()));
+            }
+            channel.pipeline().addLast(detectors.get());
+        }
     }
 }

@@ -94,8 +94,7 @@ final class DatabaseExport {
                     access.readAll(new KvPagedRead(read), ReadMode.LOCAL).join();
             revision = revision == 0 ? page.revision() : revision;
             for (final KvRecord found : page.records()) {
-                final byte[] bytes =
-                        BinaryWriter.of(type, Translation.keyValue(found)).toByteArray();
+                final byte[] bytes = BinaryWriter.toBytes(type, Translation.keyValue(found));
                 writeAll(file, bytes, offset);
                 places.add(new Place(found.modRevision(), offset, bytes.length));
                 offset += bytes.length;
@@ -147,7 +146,7 @@ final class DatabaseExport {
             final StoredLease stored = new StoredLease(lease.id(), lease.ttlMs() / MS_PER_S, 0);
             bucket.add(
                     ByteBuffer.allocate(Long.BYTES).putLong(lease.id()).array(),
-                    BinaryWriter.of(MessageType.of(StoredLease.class), stored).toByteArray());
+                    BinaryWriter.toBytes(MessageType.of(StoredLease.class), stored));
         }
         bucket.finish();
     }

@@ -47,6 +47,8 @@ public final class EtcdGateway implements KvGateway {
         final Properties defaults = new Properties();
         defaults.setProperty(NodeSetting.MAX_COMMAND_BYTES.key(), Integer.toString(commandBytes));
         defaults.setProperty(NodeSetting.MAX_RESPONSE_BYTES.key(), Integer.toString(commandBytes));
+        // Otherwise, the watches of a follower would get the last change only with the next heartbeat.
+        defaults.setProperty(NodeSetting.EAGER_COMMIT.key(), "1");
         return defaults;
     }
 
@@ -73,7 +75,7 @@ public final class EtcdGateway implements KvGateway {
 
         Running(final RaftNode node, final KvStateMachine stateMachine, final EtcdSettings settings) {
             store = new NodeStoreAccess(node);
-            final Headers headers = new Headers(node);
+            final Headers headers = new Headers(node, stateMachine::revision);
             final ClusterService cluster = new ClusterService(node, store, headers, settings, changes);
             hub = new KvWatchHub(
                     query -> store.asGateway().query(query, ReadMode.LOCAL).join(), MAX_WATCH_PAUSE_MS);
@@ -88,7 +90,8 @@ public final class EtcdGateway implements KvGateway {
             methods.addAll(new AuthService(store, stateMachine, headers, changes).methods());
             methods.addAll(cluster.methods());
             methods.addAll(new MaintenanceService(node, store, headers, cluster, changes).methods());
-            final int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
+            // The node has threads of its own, and a thread that is busy needs fewer wake-ups.
+            final int threads = Math.min(MAX_THREADS, (Runtime.getRuntime().availableProcessors() + 1) / 2);
             final InetSocketAddress address =
                     new InetSocketAddress(node.config().listening().host(), settings.port());
             try {

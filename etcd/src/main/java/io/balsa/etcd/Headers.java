@@ -2,17 +2,27 @@ package io.balsa.etcd;
 
 import io.balsa.etcd.KvMessages.ResponseHeader;
 import io.balsa.node.RaftNode;
+import java.util.function.LongSupplier;
 
 /** Creates the headers of answers, which name the node that answers. */
 final class Headers {
     private final RaftNode node;
+    private final ToldRevision told;
 
-    Headers(final RaftNode node) {
+    /** @param applied returns the newest revision that the node has applied */
+    Headers(final RaftNode node, final LongSupplier applied) {
         this.node = node;
+        told = new ToldRevision(applied, System::nanoTime);
+    }
+
+    /** Returns the newest revision of all headers so far. */
+    ToldRevision told() {
+        return told;
     }
 
     /** @param revision newest revision that the answer shows */
     ResponseHeader at(final long revision) {
+        told.onTold(revision);
         return new ResponseHeader(
                 node.config().clusterId(),
                 node.config().nodeId(),

@@ -282,7 +282,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
 
         @Override
-        public boolean isReady() {
+        public boolean isReady(final long bytes) {
             return context.channel().isWritable();
         }
     }

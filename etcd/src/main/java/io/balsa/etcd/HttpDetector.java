@@ -1,20 +1,14 @@
 package io.balsa.etcd;
 
-import io.grpc.netty.GrpcHttp2ConnectionHandler;
-import io.grpc.netty.InternalProtocolNegotiator;
-import io.grpc.netty.InternalProtocolNegotiators;
-import io.grpc.netty.InternalWriteBufferingAndExceptionHandlerUtils;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.handler.ssl.SslContext;
-import io.netty.util.AsciiString;
-import java.nio.charset.StandardCharsets;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,78 +17,56 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: the event loop of the connection.
  */
-final class HttpDetector implements InternalProtocolNegotiator.ProtocolNegotiator {
-    private static final ByteBuf HTTP_2 = Unpooled.unreleasableBuffer(
-            Unpooled.copiedBuffer("PRI * HTTP/2.0", StandardCharsets.US_ASCII).asReadOnly());
+final class HttpDetector extends ByteToMessageDecoder {
+    private static final ByteBuf PREFACE = Http2CodecUtil.connectionPrefaceBuf();
 
-    private final InternalProtocolNegotiator.ProtocolNegotiator grpc = InternalProtocolNegotiators.serverPlaintext();
-    private final @Nullable SslContext tls;
+    /** A connection that sends nothing for this time is closed. */
+    private static final int TIMEOUT_S = 120;
+
+    private final Consumer<Channel> grpc;
     private final Consumer<Channel> http;
+    private @Nullable Future<?> timeout;
 
     /**
-     * @param tls encrypts the connections; null for plain ones
-     * @param http prepares the pipeline of a connection that speaks HTTP/1.1
+     * @param grpc prepares the pipeline of a connection that has sent the preface of HTTP/2
+     * @param http prepares the pipeline of any other connection
      */
-    HttpDetector(final @Nullable SslContext tls, final Consumer<Channel> http) {
-        this.tls = tls;
+    HttpDetector(final Consumer<Channel> grpc, final Consumer<Channel> http) {
+        this.grpc = grpc;
         this.http = http;
     }
 
     @Override
-    public AsciiString scheme() {
-        return grpc.scheme();
+    public void handlerAdded(final ChannelHandlerContext context) {
+        timeout = context.executor().schedule(() -> close(context), TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     @Override
-    public ChannelHandler newHandler(final GrpcHttp2ConnectionHandler grpcHandler) {
-        return new FirstBytes(grpcHandler);
+    protected void handlerRemoved0(final ChannelHandlerContext context) {
+        if (timeout != null) {
+            timeout.cancel(false);
+        }
     }
 
     @Override
-    public void close() {
-        grpc.close();
+    protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out) {
+        final int length = Math.min(in.readableBytes(), PREFACE.readableBytes());
+        if (!ByteBufUtil.equals(in, in.readerIndex(), PREFACE, 0, length)) {
+            http.accept(context.channel());
+            context.pipeline().remove(this);
+        } else if (length == PREFACE.readableBytes()) {
+            in.skipBytes(length);
+            grpc.accept(context.channel());
+            context.pipeline().remove(this);
+        }
     }
 
-    /** Reads the first bytes of a connection, and then hands the connection over. */
-    private final class FirstBytes extends ByteToMessageDecoder {
-        private final GrpcHttp2ConnectionHandler grpcHandler;
-        /** The event with which gRPC starts the negotiation. The handler of gRPC gets it later. */
-        private Object start = this;
+    @Override
+    public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
+        close(context);
+    }
 
-        FirstBytes(final GrpcHttp2ConnectionHandler grpcHandler) {
-            this.grpcHandler = grpcHandler;
-        }
-
-        @Override
-        public void handlerAdded(final ChannelHandlerContext context) {
-            if (tls != null) {
-                context.pipeline().addBefore(context.name(), null, tls.newHandler(context.alloc()));
-            }
-        }
-
-        @Override
-        public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
-            if (start == this) {
-                start = event;
-            } else {
-                context.fireUserEventTriggered(event);
-            }
-        }
-
-        @Override
-        protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out) {
-            final int length = Math.min(in.readableBytes(), HTTP_2.readableBytes());
-            if (!ByteBufUtil.equals(in, in.readerIndex(), HTTP_2, 0, length)) {
-                grpcHandler.notifyUnused();
-                InternalWriteBufferingAndExceptionHandlerUtils.writeBufferingAndRemove(context.channel());
-                http.accept(context.channel());
-                context.pipeline().remove(this);
-            } else if (length == HTTP_2.readableBytes()) {
-                final ChannelHandler next = grpc.newHandler(grpcHandler);
-                context.pipeline().addAfter(context.name(), null, next);
-                context.fireUserEventTriggered(start);
-                context.pipeline().remove(this);
-            }
-        }
+    private static void close(final ChannelHandlerContext context) {
+        final Future<?> unused = context.close();
     }
 }

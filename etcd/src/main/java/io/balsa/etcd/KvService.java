@@ -16,6 +16,7 @@ import io.balsa.kv.KvLeaseLayout;
 import io.balsa.kv.KvOperation;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvResponses;
+import io.balsa.kv.KvState;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvTxnResult;
 import java.util.List;
@@ -84,7 +85,11 @@ final class KvService {
     private CompletableFuture<RangeResponse> readRange(final StoreAccess access, final RangeRequest request) {
         TxnChecks.checkKey(request.key());
         final ReadMode mode = request.serializable() ? ReadMode.LOCAL : ReadMode.LINEARIZABLE;
-        return access.query(Translation.read(request).toQuery(), mode).thenCompose(response -> {
+        final byte[] query = Translation.read(request).toQuery();
+        final CompletableFuture<byte[]> responses = request.serializable()
+                ? headers.told().applied().thenCompose(done -> access.query(query, mode))
+                : access.query(query, mode);
+        return responses.thenCompose(response -> {
             final KvRecords records = KvRecords.decode(response);
             return new Results(access, mode).range(request, records, headers.at(records.revision()));
         });
@@ -122,9 +127,12 @@ final class KvService {
         });
     }
 
+    /** Answers after a linearizable query. Then this node has applied the compaction, also as a follower. */
     private CompletableFuture<CompactionResponse> compact(final StoreAccess access, final CompactionRequest request) {
         return access.command(KvHistory.compact(request.revision()))
-                .thenApply(response -> new CompactionResponse(headers.at(KvResponses.revision(response))));
+                .thenApply(response -> new CompactionResponse(headers.at(KvResponses.revision(response))))
+                .thenCompose(answer ->
+                        access.query(KvState.toQuery(), ReadMode.LINEARIZABLE).handle((state, failure) -> answer));
     }
 
     /** If several things are wrong with a put, etcd first looks at the lease, and the store at the key. */

@@ -21,6 +21,7 @@ import io.balsa.kv.KvState;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftNode;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -66,7 +67,7 @@ final class MaintenanceService {
                         PATH + "alarm",
                         AlarmRequest.class,
                         AlarmResponse.class,
-                        (call, request) -> state().thenApply(this::alarms)),
+                        (call, request) -> alarms(request)),
                 ApiMethod.unary(
                         NAME + "Defragment",
                         PATH + "defragment",
@@ -137,6 +138,15 @@ final class MaintenanceService {
     }
 
     /** Returns the current alarms. They end with their cause, so there is nothing to activate or deactivate. */
+    private CompletableFuture<AlarmResponse> alarms(final AlarmRequest request) {
+        if (request.action() == MaintenanceMessages.AlarmAction.ACTIVATE) {
+            throw Status.UNIMPLEMENTED
+                    .withDescription("balsa: a client cannot raise an alarm; an alarm starts and ends with its cause")
+                    .asRuntimeException();
+        }
+        return state().thenApply(this::alarms);
+    }
+
     private AlarmResponse alarms(final KvState state) {
         return new AlarmResponse(
                 headers.at(state.revision()),

@@ -103,7 +103,7 @@ final class Observation implements ApiCall.Listener<LeaderRequest>, KvWatcher {
         final KvRecord leader =
                 first.records().isEmpty() ? null : first.records().get(0);
         if (leader != null && leader.modRevision() != sentRevision) {
-            if (!call.isReady()) {
+            if (!call.isReady(leader.value().length)) {
                 hasChanged = true;
                 return;
             }

@@ -87,7 +87,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
                 return;
             }
             final long length = database.size();
-            while (offset < length && call.isReady()) {
+            while (offset < length && call.isReady(BLOB_LENGTH)) {
                 final ByteBuffer blob = ByteBuffer.allocate((int) Math.min(BLOB_LENGTH, length - offset));
                 final int count = database.read(blob, offset);
                 final byte[] bytes = Arrays.copyOf(blob.array(), count);

@@ -11,6 +11,7 @@ import io.balsa.kv.KvRecord;
 import io.balsa.kv.KvWatch;
 import io.balsa.kv.KvWatcher;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -73,30 +74,52 @@ final class Watch implements KvWatcher {
     @Override
     public boolean onChanges(final List<KvChange> changes, final long revision) {
         final List<Event> events = new ArrayList<>(changes.size());
+        long bytes = 0;
         for (final KvChange change : changes) {
             if (!request.filters().contains(change.isDelete() ? FilterType.NODELETE : FilterType.NOPUT)) {
-                events.add(event(change));
+                final Event event = event(change, changes);
+                events.add(event);
+                bytes += length(event);
             }
         }
         if (events.isEmpty()) {
             return true;
         }
         isIdle = false;
-        return stream.send(this, responses(events, revision));
+        return stream.send(this, responses(events, revision), bytes);
+    }
+
+    @Override
+    public boolean isReady() {
+        return stream.isReady();
     }
 
     @Override
     public void onCompacted(final long oldestRevision) {
-        stream.end(this, oldestRevision - 1);
+        stream.end(this, oldestRevision);
     }
 
-    private Event event(final KvChange change) {
+    private Event event(final KvChange change, final List<KvChange> all) {
         // Another watch of the range may want the previous record.
-        final KvRecord previous = request.prevKv() ? change.previous() : null;
+        final KvRecord previous = request.prevKv() ? beforeRevision(change, all) : null;
         return new Event(
                 change.isDelete() ? EventType.DELETE : EventType.PUT,
                 Translation.keyValue(change.record()),
                 previous == null ? null : Translation.keyValue(previous));
+    }
+
+    /** If a transaction puts a key and deletes it, etcd shows the record from before the transaction for both. */
+    private static @Nullable KvRecord beforeRevision(final KvChange change, final List<KvChange> all) {
+        final KvRecord previous = change.previous();
+        if (previous == null || previous.modRevision() != change.revision()) {
+            return previous;
+        }
+        return all.stream()
+                .filter(first -> first.revision() == change.revision()
+                        && Arrays.equals(first.record().key(), previous.key()))
+                .findFirst()
+                .orElse(change)
+                .previous();
     }
 
     /** Returns one response, or several if the client accepts parts of a response and the whole would be too long. */
@@ -105,8 +128,7 @@ final class Watch implements KvWatcher {
         int first = 0;
         int length = 0;
         for (int i = 0; request.fragment() && i < events.size(); i++) {
-            final int eventLength =
-                    length(events.get(i).kv()) + length(events.get(i).prevKv());
+            final int eventLength = length(events.get(i));
             if (i > first && length + eventLength > maxResponseBytes) {
                 responses.add(response(events.subList(first, i), revision, true));
                 first = i;
@@ -116,6 +138,10 @@ final class Watch implements KvWatcher {
         }
         responses.add(response(events.subList(first, events.size()), revision, false));
         return responses;
+    }
+
+    private static int length(final Event event) {
+        return length(event.kv()) + length(event.prevKv());
     }
 
     private static int length(final @Nullable KeyValue keyValue) {

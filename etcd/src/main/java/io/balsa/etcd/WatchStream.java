@@ -67,7 +67,9 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         final WatchCreateRequest created = request.createRequest();
         final CompletionStage<?> next = created == null
                 ? last.thenRun(() -> execute(request))
-                : last.thenCompose(done -> refusal(created)).thenAccept(refusal -> create(created, refusal));
+                : last.thenCompose(done -> headers.told().applied())
+                        .thenCompose(done -> refusal(created))
+                        .thenAccept(refusal -> create(created, refusal));
         last = next.handle((done, failure) -> {
             if (failure != null) {
                 end(EtcdError.statusOf(failure));
@@ -173,13 +175,14 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     /**
      * Sends changes of a watch.
      *
+     * @param bytes length of their keys and values
      * @return false if the client does not read fast enough
      */
-    synchronized boolean send(final Watch watch, final List<WatchResponse> responses) {
+    synchronized boolean send(final Watch watch, final List<WatchResponse> responses, final long bytes) {
         if (watches.get(watch.id()) != watch) {
             return true;
         }
-        if (!call.isReady()) {
+        if (!call.isReady(bytes)) {
             return false;
         }
         responses.forEach(call::send);
@@ -199,6 +202,10 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
                     false,
                     List.of()));
         }
+    }
+
+    boolean isReady() {
+        return call.isReady(0);
     }
 
     Headers headers() {

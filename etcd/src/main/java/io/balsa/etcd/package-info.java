@@ -4,7 +4,7 @@
  * <pre>
  *   ApiServer        the port
  *     HttpDetector   sends each connection to gRPC or to HTTP/1.1
- *     GrpcCalls      methods over gRPC
+ *     GrpcCalls      methods over gRPC, which the package grpc speaks
  *     HttpCalls      methods as JSON, and the NodePages, such as /health
  *   ApiMethod        one method of etcd's API: names, types of its messages, handler
  *     ApiCall        one call, whichever way it came

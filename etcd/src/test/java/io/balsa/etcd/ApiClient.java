@@ -68,6 +68,13 @@ final class ApiClient implements AutoCloseable {
         return text.toString();
     }
 
+    /** Sends one request, and returns its answers. Fails at once if the node cannot be reached. */
+    <Q, A> Iterator<A> answers(final MethodDescriptor<Q, A> method, final Q request, final int timeoutMs) {
+        channel.resetConnectBackoff();
+        return ClientCalls.blockingServerStreamingCall(
+                channel, method, CallOptions.DEFAULT.withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS), request);
+    }
+
     /** Returns the parts of a snapshot. */
     Iterator<SnapshotResponse> snapshot() {
         return MaintenanceGrpc.newBlockingStub(channel)

@@ -5,10 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.balsa.etcd.ApiClient.Call;
+import io.etcd.jetcd.api.CompactionRequest;
+import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.WatchRequest;
+import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.net.URI;
@@ -16,6 +24,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
@@ -97,6 +106,63 @@ final class GatewayTest {
     }
 
     @Test
+    void shouldShowTheRecordBeforeATransactionThatPutsAndDeletesAKey() {
+        final ByteString key = ByteString.copyFromUtf8("key");
+        try (GatewayNode node = GatewayNode.start(folder);
+                ApiClient client = new ApiClient(node.port())) {
+            client.kv().put(put("key", ByteString.copyFromUtf8("before")));
+            client.kv()
+                    .txn(TxnRequest.newBuilder()
+                            .addSuccess(
+                                    RequestOp.newBuilder().setRequestPut(put("key", ByteString.copyFromUtf8("within"))))
+                            .addSuccess(RequestOp.newBuilder()
+                                    .setRequestDeleteRange(DeleteRangeRequest.newBuilder()
+                                            .setKey(key)
+                                            .setRangeEnd(END)))
+                            .build());
+
+            final Iterator<WatchResponse> answers = client.answers(
+                    WatchGrpc.getWatchMethod(),
+                    WatchRequest.newBuilder()
+                            .setCreateRequest(WatchCreateRequest.newBuilder()
+                                    .setKey(key)
+                                    .setStartRevision(3)
+                                    .setPrevKv(true))
+                            .build(),
+                    60_000);
+
+            assertThat(answers.next().getCreated()).isTrue();
+            assertThat(answers.next().getEventsList())
+                    .extracting(event -> event.getPrevKv().getValue().toStringUtf8())
+                    .containsExactly("before", "before");
+        }
+    }
+
+    @Test
+    void shouldNameTheRevisionOfTheCompactionWhenAWatchStartsBeforeIt() {
+        try (GatewayNode node = GatewayNode.start(folder);
+                ApiClient client = new ApiClient(node.port())) {
+            client.kv().put(put("key", END));
+            client.kv().put(put("key", END));
+            client.kv().compact(CompactionRequest.newBuilder().setRevision(3).build());
+
+            assertThat(firstAnswer(client, 2).getCompactRevision()).isEqualTo(3);
+            assertThat(firstAnswer(client, 3).getEventsCount()).isEqualTo(1);
+        }
+    }
+
+    /** Returns the answer after the one that says that the watch was created. */
+    private static WatchResponse firstAnswer(final ApiClient client, final long revision) {
+        final WatchCreateRequest.Builder watch = WatchCreateRequest.newBuilder();
+        watch.setKey(END).setRangeEnd(END).setStartRevision(revision);
+        final WatchRequest request =
+                WatchRequest.newBuilder().setCreateRequest(watch).build();
+        final Iterator<WatchResponse> answers = client.answers(WatchGrpc.getWatchMethod(), request, 60_000);
+        assertThat(answers.next().getCreated()).isTrue();
+        return answers.next();
+    }
+
+    @Test
     void shouldRejectARequestThatIsTooLarge() {
         try (GatewayNode node = GatewayNode.start(folder);
                 ApiClient client = new ApiClient(node.port())) {
@@ -121,6 +187,8 @@ final class GatewayTest {
                     .isEqualTo("400 {\"error\":\"etcdserver: key is not provided\",\"message\":\"etcdserver: key is not"
                             + " provided\",\"code\":3}");
             assertThat(post(node, "kv/range", "[")).startsWith("400 ");
+            assertThat(post(node, "maintenance/alarm", "{\"action\":\"ACTIVATE\",\"alarm\":\"NOSPACE\"}"))
+                    .contains("a client cannot raise an alarm");
             assertThat(post(node, "nothing", "{}")).startsWith("404 ");
             assertThat(send(HttpRequest.newBuilder(uri(node, "/health")).build()))
                     .isEqualTo("200 {\"health\":\"true\",\"reason\":\"\"}");

@@ -62,11 +62,10 @@ final class MessagesTest {
 
             final T read = BinaryReader.read(type, message.toByteArray());
 
-            final BinaryWriter written = BinaryWriter.of(type, read);
-            assertThat(generated.getParserForType().parseFrom(written.toByteArray()))
-                    .isEqualTo(message);
+            final byte[] written = BinaryWriter.toBytes(type, read);
+            assertThat(generated.getParserForType().parseFrom(written)).isEqualTo(message);
             final T fromJson = JsonReader.read(type, JsonWriter.write(type, read));
-            assertThat(BinaryWriter.of(type, fromJson).toByteArray()).isEqualTo(written.toByteArray());
+            assertThat(BinaryWriter.toBytes(type, fromJson)).isEqualTo(written);
         }
     }
 

@@ -88,7 +88,7 @@ final class StoreAccessTest {
             final RangeRequest all = JsonReader.read(
                     MessageType.of(RangeRequest.class), "{\"key\":\"AA==\",\"range_end\":\"AA==\"}".getBytes(UTF_8));
 
-            final KvService service = new KvService(forgetful, new Headers(node.node()), 1);
+            final KvService service = new KvService(forgetful, new Headers(node.node(), () -> 0), 1);
 
             assertThat(service.range(forgetful, all, 2).get().kvs()).hasSize(2);
         }

@@ -108,7 +108,7 @@ public final class BinaryReader {
                 if (++depth > MAX_DEPTH) {
                     throw new InvalidMessageException("too many nested messages: limit=" + MAX_DEPTH);
                 }
-                final Object message = readMessage(MessageType.of(field.type.asSubclass(Record.class)));
+                final Object message = readMessage(field.messageType());
                 depth--;
                 end = outerEnd;
                 yield message;

@@ -1,7 +1,5 @@
 package io.balsa.etcd.protobuf;
 
-import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -12,7 +10,7 @@ import java.util.List;
  * <p>The writer starts at the end of its buffer and moves to the front. So the length of a nested message is known when its prefix is
  * written, and one pass is enough.
  *
- * <p>Threading: one thread. Ownership: the writer copies all values.
+ * <p>Threading: any thread. Ownership: the result contains copies.
  */
 public final class BinaryWriter {
     /** Wire type of strings, bytes, messages and packed lists. */
@@ -21,31 +19,32 @@ public final class BinaryWriter {
     private static final int FIRST_CAPACITY = 256;
     private static final int MAX_VARINT_LENGTH = 10;
 
+    /** A thread keeps its writer, unless a message has made it larger than this. So most messages need no memory but their own. */
+    private static final int MOST_KEPT_BYTES = 256 << 10;
+
+    private static final ThreadLocal<BinaryWriter> WRITERS = ThreadLocal.withInitial(BinaryWriter::new);
+
     private byte[] buffer = new byte[FIRST_CAPACITY];
     private int start = FIRST_CAPACITY;
 
     private BinaryWriter() {}
 
-    /** Returns a writer that contains one message. */
-    public static <T extends Record> BinaryWriter of(final MessageType<T> type, final T message) {
-        final BinaryWriter writer = new BinaryWriter();
-        writer.write(type, message);
-        return writer;
+    /** Returns the bytes of a message. */
+    public static <T extends Record> byte[] toBytes(final MessageType<T> type, final T message) {
+        final BinaryWriter writer = WRITERS.get();
+        try {
+            writer.start = writer.buffer.length;
+            writer.write(type, message);
+            return Arrays.copyOfRange(writer.buffer, writer.start, writer.buffer.length);
+        } finally {
+            if (writer.buffer.length > MOST_KEPT_BYTES) {
+                WRITERS.remove();
+            }
+        }
     }
 
-    /** Returns the length of the message in bytes. */
-    public int length() {
+    private int length() {
         return buffer.length - start;
-    }
-
-    /** Writes the bytes of the message to a stream. */
-    public void writeTo(final OutputStream out) throws IOException {
-        out.write(buffer, start, length());
-    }
-
-    /** Returns the bytes of the message. */
-    public byte[] toByteArray() {
-        return Arrays.copyOfRange(buffer, start, buffer.length);
     }
 
     private void write(final MessageType<?> type, final Record message) {
@@ -100,7 +99,7 @@ public final class BinaryWriter {
             case ENUM -> writeVarint(((Enum<?>) value).ordinal());
             case STRING -> writeBytes(((String) value).getBytes(StandardCharsets.UTF_8));
             case BYTES -> writeBytes((byte[]) value);
-            case MESSAGE -> write(MessageType.of(field.type.asSubclass(Record.class)), (Record) value);
+            case MESSAGE -> write(field.messageType(), (Record) value);
         }
     }
 

@@ -28,6 +28,9 @@ final class MessageField {
 
     private final MethodHandle getter;
 
+    /** Set at its first use, because a message can contain messages of its own type. Threads may set it twice. */
+    private @Nullable MessageType<?> messageType;
+
     /** @param position position of the component, starting at 1 */
     MessageField(final RecordComponent component, final int position) {
         final Field field = component.getAnnotation(Field.class);
@@ -62,6 +65,16 @@ final class MessageField {
             name.append(Character.toLowerCase(letter));
         }
         return name.toString();
+    }
+
+    /** Returns the type of the value, or of one element, if these are messages. */
+    MessageType<?> messageType() {
+        MessageType<?> known = messageType;
+        if (known == null) {
+            known = MessageType.of(type.asSubclass(Record.class));
+            messageType = known;
+        }
+        return known;
     }
 
     /** Returns the value of the field in a message. */

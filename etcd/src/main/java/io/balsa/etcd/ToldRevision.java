@@ -1,0 +1,55 @@
+package io.balsa.etcd;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * The newest revision that this node has told to a client.
+ *
+ * <p>The leader answers a write, so a follower can pass the answer on before it has applied the write. A member of etcd applies it first. So its
+ * clients expect that a serializable read shows their write, and that a new watch does not.
+ *
+ * <p>Threading: any thread.
+ */
+final class ToldRevision {
+    /** A node that is cut off must still answer serializable reads. */
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final Executor SOON = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, Runnable::run);
+
+    private final LongSupplier applied;
+    private final LongSupplier clockNs;
+    private final AtomicLong told = new AtomicLong();
+    private volatile long toldNs;
+
+    /** @param applied returns the newest revision that this node has applied */
+    ToldRevision(final LongSupplier applied, final LongSupplier clockNs) {
+        this.applied = applied;
+        this.clockNs = clockNs;
+    }
+
+    void onTold(final long revision) {
+        if (revision > told.get()) {
+            toldNs = clockNs.getAsLong();
+            told.accumulateAndGet(revision, Math::max);
+        }
+    }
+
+    /** Completes when this node has applied the revision, or a second after it was told. */
+    CompletableFuture<Void> applied() {
+        final CompletableFuture<Void> done = new CompletableFuture<>();
+        await(told.get(), toldNs + PATIENCE_NS, done);
+        return done;
+    }
+
+    private void await(final long revision, final long deadlineNs, final CompletableFuture<Void> done) {
+        if (applied.getAsLong() >= revision || clockNs.getAsLong() - deadlineNs >= 0) {
+            done.complete(null);
+        } else {
+            SOON.execute(() -> await(revision, deadlineNs, done));
+        }
+    }
+}

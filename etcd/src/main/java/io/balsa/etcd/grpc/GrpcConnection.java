@@ -1,0 +1,274 @@
+package io.balsa.etcd.grpc;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.util.AsciiString;
+import io.netty.util.collection.IntObjectHashMap;
+import io.netty.util.collection.IntObjectMap;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connection of one client. A frame that breaks the protocol ends it.
+ *
+ * <p>Threading: the thread of the connection, except {@link #execute}, {@link #initialWindowBytes} and {@link #isWritable}.
+ */
+final class GrpcConnection extends ByteToMessageDecoder {
+    /** Bytes that a client may send before it must wait, on a stream and on the connection. All bytes are taken at once. */
+    static final int WINDOW_BYTES = 4 << 20;
+
+    private static final System.Logger LOGGER = System.getLogger(GrpcServer.class.getName());
+    private static final AsciiString GRPC = AsciiString.cached("application/grpc");
+    private static final int MAX_STREAMS = 1 << 15;
+    private static final int MAX_HEADER_BYTES = 8 << 10;
+
+    /** Only frames without answers get beyond the limit of the channel. A client that asks for so many and reads none is disconnected. */
+    private static final int MAX_UNREAD_BYTES = 4 << 20;
+
+    final FrameWriter frames;
+    final SendScheduler scheduler;
+    private final GrpcServer server;
+    private final Channel channel;
+    private final DefaultHttp2FrameReader reader =
+            new DefaultHttp2FrameReader(new DefaultHttp2HeadersDecoder(false, MAX_HEADER_BYTES));
+    private final Frames listener = new Frames();
+    private final IntObjectMap<GrpcStream> streams = new IntObjectHashMap<>();
+    private int lastStreamId;
+    private int receivedBytes;
+    private volatile int initialWindowBytes = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
+    private boolean hasFailed;
+
+    GrpcConnection(final GrpcServer server, final Channel channel) {
+        this.server = server;
+        this.channel = channel;
+        frames = new FrameWriter(channel);
+        scheduler = new SendScheduler(channel, frames);
+    }
+
+    /** Runs a task on the thread of the connection, after the earlier ones. */
+    void execute(final Runnable task) {
+        try {
+            channel.eventLoop().execute(task);
+        } catch (final RejectedExecutionException e) {
+            LOGGER.log(System.Logger.Level.DEBUG, "an answer is discarded, because the server has stopped");
+        }
+    }
+
+    /** Returns how many bytes the client accepts on a new stream. */
+    int initialWindowBytes() {
+        return initialWindowBytes;
+    }
+
+    boolean isWritable() {
+        return channel.isWritable();
+    }
+
+    void remove(final GrpcStream stream) {
+        streams.remove(stream.id);
+        scheduler.remove(stream);
+    }
+
+    @Override
+    public void handlerAdded(final ChannelHandlerContext context) {
+        frames.settings(new Http2Settings()
+                .maxConcurrentStreams(MAX_STREAMS)
+                .initialWindowSize(WINDOW_BYTES)
+                .maxHeaderListSize(MAX_HEADER_BYTES));
+        frames.windowUpdate(0, WINDOW_BYTES);
+        frames.flush();
+    }
+
+    @Override
+    protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out) {
+        if (hasFailed) {
+            in.skipBytes(in.readableBytes());
+            return;
+        }
+        try {
+            reader.readFrame(context, in, listener);
+            frames.flush();
+            if (channel.bytesBeforeWritable() > MAX_UNREAD_BYTES) {
+                fail(Http2Error.ENHANCE_YOUR_CALM);
+            }
+        } catch (final Http2Exception e) {
+            LOGGER.log(System.Logger.Level.DEBUG, "a client breaks the protocol", e);
+            fail(e.error());
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(final ChannelHandlerContext context) {
+        if (channel.isWritable()) {
+            scheduler.schedule();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
+        if (event == GrpcServer.SWEEP) {
+            List.copyOf(streams.values()).forEach(GrpcStream::sweep);
+            frames.flush();
+        }
+    }
+
+    @Override
+    public void channelInactive(final ChannelHandlerContext context) {
+        List.copyOf(streams.values()).forEach(GrpcStream::cancel);
+        hasFailed = true;
+        reader.close();
+        frames.flush();
+    }
+
+    @Override
+    public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
+        final boolean isUsual = cause instanceof IOException;
+        LOGGER.log(isUsual ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING, "a connection fails", cause);
+        fail(Http2Error.INTERNAL_ERROR);
+    }
+
+    private void fail(final Http2Error error) {
+        hasFailed = true;
+        frames.goAway(lastStreamId, error);
+        frames.flush();
+        final var unused = channel.close();
+    }
+
+    /** Returns a stream, or null if it has ended. Frames for it may have been on their way then. */
+    private @Nullable GrpcStream stream(final int id) throws Http2Exception {
+        if (id > lastStreamId || id % 2 == 0) {
+            throw Http2Exception.connectionError(Http2Error.PROTOCOL_ERROR, "no such stream: id=%d", id);
+        }
+        return streams.get(id);
+    }
+
+    private void open(final int id, final Http2Headers headers) {
+        lastStreamId = id;
+        final CharSequence type = headers.get(HttpHeaderNames.CONTENT_TYPE);
+        if (type == null || !AsciiString.regionMatchesAscii(type, true, 0, GRPC, 0, GRPC.length())) {
+            frames.notGrpc(id);
+        } else if (streams.size() >= MAX_STREAMS) {
+            frames.reset(id, Http2Error.REFUSED_STREAM);
+        } else {
+            final GrpcStream stream = new GrpcStream(id, headers, this, server);
+            streams.put(id, stream);
+            stream.start();
+        }
+    }
+
+    /** Receives the frames of the client. */
+    private final class Frames extends Http2FrameAdapter {
+        @Override
+        public void onHeadersRead(
+                final ChannelHandlerContext context,
+                final int id,
+                final Http2Headers headers,
+                final int padding,
+                final boolean isLast)
+                throws Http2Exception {
+            if (id > lastStreamId && id % 2 == 1) {
+                open(id, headers);
+            }
+            final GrpcStream stream = stream(id);
+            if (stream != null && isLast) {
+                stream.onData(Unpooled.EMPTY_BUFFER, 0, true);
+            }
+        }
+
+        @Override
+        public void onHeadersRead(
+                final ChannelHandlerContext context,
+                final int id,
+                final Http2Headers headers,
+                final int dependency,
+                final short weight,
+                final boolean isExclusive,
+                final int padding,
+                final boolean isLast)
+                throws Http2Exception {
+            onHeadersRead(context, id, headers, padding, isLast);
+        }
+
+        @Override
+        public int onDataRead(
+                final ChannelHandlerContext context,
+                final int id,
+                final ByteBuf data,
+                final int padding,
+                final boolean isLast)
+                throws Http2Exception {
+            final int frameBytes = data.readableBytes() + padding;
+            receivedBytes += frameBytes;
+            if (receivedBytes >= WINDOW_BYTES / 2) {
+                frames.windowUpdate(0, receivedBytes);
+                receivedBytes = 0;
+            }
+            final GrpcStream stream = stream(id);
+            if (stream != null) {
+                stream.onData(data, frameBytes, isLast);
+            }
+            return frameBytes;
+        }
+
+        @Override
+        public void onRstStreamRead(final ChannelHandlerContext context, final int id, final long error)
+                throws Http2Exception {
+            final GrpcStream stream = stream(id);
+            if (stream != null) {
+                stream.cancel();
+            }
+        }
+
+        @Override
+        public void onWindowUpdateRead(final ChannelHandlerContext context, final int id, final int bytes)
+                throws Http2Exception {
+            if (id == 0) {
+                scheduler.widen(bytes);
+                return;
+            }
+            final GrpcStream stream = stream(id);
+            if (stream != null) {
+                stream.widen(bytes);
+            }
+        }
+
+        @Override
+        public void onSettingsRead(final ChannelHandlerContext context, final Http2Settings settings) {
+            frames.acknowledge(settings);
+            final Integer window = settings.initialWindowSize();
+            if (window != null) {
+                initialWindowBytes = window;
+                streams.values().forEach(scheduler::offer);
+            }
+        }
+
+        @Override
+        public void onPingRead(final ChannelHandlerContext context, final long data) {
+            frames.answerPing(data);
+        }
+
+        @Override
+        public void onPushPromiseRead(
+                final ChannelHandlerContext context,
+                final int id,
+                final int promisedId,
+                final Http2Headers headers,
+                final int padding)
+                throws Http2Exception {
+            throw Http2Exception.connectionError(Http2Error.PROTOCOL_ERROR, "only a server can push");
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.balsa.etcd.grpc;
+
+import io.netty.channel.Channel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.util.function.Function;
+
+/**
+ * Serves gRPC on connections.
+ *
+ * <p>The memory for messages is limited. If it is used up, long requests are rejected, and answers wait unless their
+ * clients accept them at once. When half of it is used,
+ * {@link #sweep} ends the calls that hold memory while their clients stand still.
+ *
+ * <p>Threading: any thread.
+ */
+public final class GrpcServer {
+    /** Event for all connections. */
+    static final Object SWEEP = new Object();
+
+    final int maxMessageBytes;
+    final MessageRoom requests;
+    final MessageRoom answers;
+    final Function<GrpcStream, GrpcStream.Listener> calls;
+    private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+
+    /**
+     * Creates a server without connections.
+     *
+     * @param maxMessageBytes maximum length of a request
+     * @param roomBytes memory for requests, and as much again for answers that clients have not read
+     * @param calls starts a call, on the thread of its connection. To reject the call, it throws an exception with a status
+     */
+    public GrpcServer(
+            final int maxMessageBytes, final long roomBytes, final Function<GrpcStream, GrpcStream.Listener> calls) {
+        this.maxMessageBytes = maxMessageBytes;
+        requests = new MessageRoom(roomBytes);
+        answers = new MessageRoom(roomBytes);
+        this.calls = calls;
+    }
+
+    /** Serves a connection whose client has sent the preface of HTTP/2. The next bytes must be its first frame. */
+    public void serve(final Channel channel) {
+        channels.add(channel);
+        channel.pipeline().addLast(new GrpcConnection(this, channel));
+    }
+
+    /** If memory is scarce, ends the calls that hold some and have not moved for five sweeps. Call it about once a second. */
+    public void sweep() {
+        // Streams that found no room wait for this event, too.
+        if (answers.takeWasFull() || answers.isScarce() || requests.isScarce()) {
+            channels.forEach(channel -> channel.pipeline().fireUserEventTriggered(SWEEP));
+        }
+    }
+}

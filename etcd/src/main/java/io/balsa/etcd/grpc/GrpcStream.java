@@ -1,0 +1,329 @@
+package io.balsa.etcd.grpc;
+
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Headers;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of gRPC.
+ *
+ * <p>Threading: any thread may call the public methods. Answers keep the order of these calls. Everything else runs on the thread of the
+ * connection. Ownership: the stream keeps the bytes of an answer.
+ */
+public final class GrpcStream {
+    /** A stream with fewer unsent bytes is ready for the next answer. */
+    private static final int READY_BYTES = 64 << 10;
+
+    private static final int MOST_STILL_SWEEPS = 5;
+
+    private static final Listener NO_LISTENER = new Listener() {
+        @Override
+        public void onRequest(final byte[] request) {}
+
+        @Override
+        public void onLastRequest() {}
+
+        @Override
+        public void onReady() {}
+
+        @Override
+        public void onCancel() {}
+    };
+
+    /** What the client does. Called on the thread of the connection. An exception ends the call with its status. */
+    public interface Listener {
+        /** The client has sent a request. */
+        void onRequest(byte[] request);
+
+        /** The client will send no more requests. */
+        void onLastRequest();
+
+        /** {@link #isReady} has returned false, and may be true now. */
+        void onReady();
+
+        /** The call has ended, but not by {@link #end}. */
+        void onCancel();
+    }
+
+    final int id;
+
+    /** Whether the stream waits in the {@link SendScheduler}. */
+    boolean hasTurn;
+
+    private final GrpcConnection connection;
+    private final GrpcServer server;
+    private final Http2Headers headers;
+    private final MessageAssembler requests;
+    private Listener listener = NO_LISTENER;
+    private int receivedBytes;
+    private boolean isClientDone;
+
+    private final Queue<ByteBuffer> answers = new ArrayDeque<>(2);
+    private long queuedBytes;
+
+    /** Also counts the answers that are on their way to the thread of the connection. */
+    private final AtomicLong unsentBytes = new AtomicLong();
+
+    /** Bytes that the client accepts, besides the initial window of all streams. */
+    private final AtomicLong addedWindowBytes = new AtomicLong();
+
+    private boolean isStarted;
+
+    /** Sweeps that have found the stream in the way since it last moved. */
+    private int stillSweeps;
+
+    private @Nullable Status result;
+    private boolean isClosed;
+    private volatile boolean isCancelled;
+    private volatile boolean isReadyAwaited;
+
+    GrpcStream(final int id, final Http2Headers headers, final GrpcConnection connection, final GrpcServer server) {
+        this.id = id;
+        this.headers = headers;
+        this.connection = connection;
+        this.server = server;
+        requests = new MessageAssembler(server);
+    }
+
+    /** Returns the header fields of the request. The caller must not change them. */
+    public Http2Headers headers() {
+        return headers;
+    }
+
+    /** Sends an answer. Ignored after the end of the call. */
+    public void send(final byte[] answer) {
+        count(MessageAssembler.PREFIX_LENGTH + answer.length);
+        connection.execute(() -> queue(answer));
+    }
+
+    /** Ends the call after its answers. Ignored after the end of the call. */
+    public void end(final byte @Nullable [] lastAnswer, final Status status) {
+        if (lastAnswer != null) {
+            count(MessageAssembler.PREFIX_LENGTH + lastAnswer.length);
+        }
+        connection.execute(() -> {
+            if (lastAnswer != null) {
+                queue(lastAnswer);
+            }
+            finish(status);
+        });
+    }
+
+    /** Returns whether the call has ended, but not by {@link #end}. */
+    public boolean isCancelled() {
+        return isCancelled;
+    }
+
+    /** Returns whether an answer of about this length will not wait in memory for long. If not, the listener is told when to ask again. */
+    public boolean isReady(final long bytes) {
+        if (hasRoom(bytes)) {
+            return true;
+        }
+        isReadyAwaited = true;
+        // The thread of the connection may have sent everything before it could see the flag.
+        return hasRoom(bytes);
+    }
+
+    /** An answer that the client accepts at once may use the reserve. So clients that stand still do not hold up the others. */
+    private boolean hasRoom(final long bytes) {
+        final long unsent = unsentBytes.get();
+        final boolean isAccepted = unsent + bytes <= windowBytes() && connection.isWritable();
+        return !isCancelled
+                && unsent < READY_BYTES
+                && !(isAccepted ? server.answers.isReserveFull() : server.answers.isFull());
+    }
+
+    /** Returns how many more bytes the client accepts on this stream. */
+    private long windowBytes() {
+        return addedWindowBytes.get() + connection.initialWindowBytes();
+    }
+
+    void start() {
+        try {
+            listener = server.calls.apply(this);
+        } catch (final RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    /** @param frameBytes length of the frame, with its padding */
+    void onData(final ByteBuf data, final int frameBytes, final boolean isLast) {
+        if (isClientDone) {
+            reset(Http2Error.STREAM_CLOSED);
+            return;
+        }
+        isClientDone = isLast;
+        if (queuedBytes == 0) {
+            stillSweeps = 0;
+        }
+        receivedBytes += frameBytes;
+        if (receivedBytes >= GrpcConnection.WINDOW_BYTES / 2 && !isLast) {
+            connection.frames.windowUpdate(id, receivedBytes);
+            receivedBytes = 0;
+        }
+        try {
+            while (data.isReadable() && result == null) {
+                final byte[] request = requests.read(data);
+                if (request != null) {
+                    listener.onRequest(request);
+                }
+            }
+            if (isLast && result == null) {
+                if (requests.isWithinMessage()) {
+                    throw Status.INTERNAL.withDescription("unexpected EOF").asRuntimeException();
+                }
+                listener.onLastRequest();
+            }
+        } catch (final RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    /** The client accepts more bytes on this stream. */
+    void widen(final int bytes) {
+        addedWindowBytes.addAndGet(bytes);
+        if (windowBytes() > Integer.MAX_VALUE) {
+            reset(Http2Error.FLOW_CONTROL_ERROR);
+        } else {
+            connection.scheduler.offer(this);
+        }
+    }
+
+    /** Returns how many bytes the stream has and its client accepts; 0 or less for none. */
+    long sendableBytes() {
+        return Math.min(queuedBytes, windowBytes());
+    }
+
+    /** Sends the next bytes of the answers, at most {@link #sendableBytes}. */
+    void writeFrame(final int length) {
+        final ByteBuf out = connection.frames.data(id, length);
+        int missing = length;
+        while (missing > 0) {
+            final ByteBuffer next = answers.element();
+            final int part = Math.min(missing, next.remaining());
+            out.writeBytes(next.array(), next.position(), part);
+            if (!next.position(next.position() + part).hasRemaining()) {
+                answers.remove();
+            }
+            missing -= part;
+        }
+        addedWindowBytes.addAndGet(-length);
+        queuedBytes -= length;
+        count(-length);
+        stillSweeps = 0;
+        if (result == null) {
+            tellIfReady();
+        } else {
+            endIfSent(result);
+        }
+    }
+
+    /** See {@link GrpcServer#sweep}. A client of etcd starts a watch again after this error, at the revision that it has reached. */
+    void sweep() {
+        final boolean isInTheWay = (queuedBytes > 0 && server.answers.isScarce())
+                || (requests.isWithinMessage() && server.requests.isScarce());
+        stillSweeps = isInTheWay ? stillSweeps + 1 : 0;
+        if (stillSweeps > MOST_STILL_SWEEPS) {
+            reset(Http2Error.INTERNAL_ERROR);
+        } else {
+
+            // If the listener finds no room again, it asks for the next sweep.
+            tellIfReady();
+        }
+    }
+
+    /** Ends the call without a further frame. */
+    void cancel() {
+        close();
+        tellCancelled();
+    }
+
+    private void queue(final byte[] answer) {
+        final int length = MessageAssembler.PREFIX_LENGTH + answer.length;
+        if (result != null || isClosed) {
+            count(-length);
+            return;
+        }
+        if (!isStarted) {
+            isStarted = true;
+            connection.frames.start(id);
+        }
+        answers.add(ByteBuffer.allocate(MessageAssembler.PREFIX_LENGTH).putInt(1, answer.length));
+        if (answer.length > 0) {
+            answers.add(ByteBuffer.wrap(answer));
+        }
+        queuedBytes += length;
+        connection.scheduler.offer(this);
+    }
+
+    private void finish(final Status status) {
+        if (result == null && !isClosed) {
+            result = status;
+            requests.release();
+            if (queuedBytes == 0) {
+                connection.scheduler.schedule();
+            }
+            endIfSent(status);
+        }
+    }
+
+    private void endIfSent(final Status status) {
+        if (queuedBytes == 0) {
+            connection.frames.end(id, isStarted, status);
+            if (!isClientDone) {
+                connection.frames.reset(id, Http2Error.NO_ERROR);
+            }
+            close();
+        }
+    }
+
+    private void fail(final RuntimeException cause) {
+        finish(Status.fromThrowable(cause));
+        tellCancelled();
+    }
+
+    private void reset(final Http2Error error) {
+        connection.frames.reset(id, error);
+        cancel();
+    }
+
+    private void close() {
+        isClosed = true;
+        requests.release();
+        answers.clear();
+        count(-queuedBytes);
+        queuedBytes = 0;
+        connection.remove(this);
+    }
+
+    private void tellIfReady() {
+        if (isReadyAwaited && hasRoom(0)) {
+            isReadyAwaited = false;
+            try {
+                listener.onReady();
+            } catch (final RuntimeException e) {
+                fail(e);
+            }
+        }
+    }
+
+    private void tellCancelled() {
+        if (!isCancelled) {
+            isCancelled = true;
+            listener.onCancel();
+        }
+    }
+
+    private void count(final long bytes) {
+        if (bytes != 0) {
+            unsentBytes.addAndGet(bytes);
+            server.answers.add(bytes);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.balsa.etcd.grpc;
+
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the requests in the frames of a stream. Each has a prefix: one byte that says whether it is compressed, and its length in four bytes.
+ *
+ * <p>Threading: the thread of the connection.
+ */
+final class MessageAssembler {
+    static final int PREFIX_LENGTH = 5;
+
+    private static final byte[] NOTHING = {};
+
+    private final GrpcServer server;
+    private long prefix;
+    private int prefixBytes;
+    private byte[] message = NOTHING;
+    private int messageBytes;
+
+    /**
+     * Memory that is counted for the latest request, if it did not come in one frame. It stays counted until the next one or the end of the
+     * call, because the node has it in memory until it answers.
+     */
+    private int countedBytes;
+
+    MessageAssembler(final GrpcServer server) {
+        this.server = server;
+    }
+
+    /**
+     * Takes bytes up to the end of a request.
+     *
+     * @return the request, or null if it needs more bytes
+     * @throws io.grpc.StatusRuntimeException if the request is too long or compressed, or there is no memory for it
+     */
+    byte @Nullable [] read(final ByteBuf data) {
+        while (prefixBytes < PREFIX_LENGTH) {
+            if (!data.isReadable()) {
+                return null;
+            }
+            prefix = prefix << Byte.SIZE | data.readUnsignedByte();
+            if (++prefixBytes == PREFIX_LENGTH) {
+                checkPrefix();
+                count(0);
+            }
+        }
+        final int length = (int) prefix;
+        final int part = Math.min(length - messageBytes, data.readableBytes());
+        if (messageBytes + part > message.length) {
+            grow(Math.min(length, Math.max(messageBytes + part, 2 * message.length)), part < length);
+        }
+        data.readBytes(message, messageBytes, part);
+        messageBytes += part;
+        if (messageBytes < length) {
+            return null;
+        }
+        final byte[] whole = message;
+        forget();
+        return whole;
+    }
+
+    /** Returns whether a request has started but is not complete. */
+    boolean isWithinMessage() {
+        return prefixBytes > 0;
+    }
+
+    /** Gives all memory back. */
+    void release() {
+        forget();
+        count(0);
+    }
+
+    private void forget() {
+        prefix = 0;
+        prefixBytes = 0;
+        message = NOTHING;
+        messageBytes = 0;
+    }
+
+    /** Memory grows with the bytes that have come, so that a length alone cannot use it up. */
+    private void grow(final int capacity, final boolean isCounted) {
+        if (isCounted) {
+            if (server.requests.isFull()) {
+                throw Status.RESOURCE_EXHAUSTED
+                        .withDescription("etcdserver: too many requests")
+                        .asRuntimeException();
+            }
+            count(capacity);
+        }
+        message = Arrays.copyOf(message, capacity);
+    }
+
+    private void count(final int bytes) {
+        if (bytes != countedBytes) {
+            server.requests.add(bytes - countedBytes);
+            countedBytes = bytes;
+        }
+    }
+
+    private void checkPrefix() {
+        if (prefix >>> Integer.SIZE != 0) {
+            throw Status.UNIMPLEMENTED
+                    .withDescription("grpc: compressed requests are not supported")
+                    .asRuntimeException();
+        }
+        if (prefix > server.maxMessageBytes) {
+            throw Status.RESOURCE_EXHAUSTED
+                    .withDescription("grpc: received message larger than max (" + prefix + " vs. "
+                            + server.maxMessageBytes + ")")
+                    .asRuntimeException();
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.balsa.etcd.grpc;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Counts the memory of the messages that all connections are receiving, or sending.
+ *
+ * <p>Threading: any thread.
+ */
+final class MessageRoom {
+    private final long limitBytes;
+    private final AtomicLong usedBytes = new AtomicLong();
+    private final AtomicBoolean wasFull = new AtomicBoolean();
+
+    MessageRoom(final long limitBytes) {
+        this.limitBytes = limitBytes;
+    }
+
+    /** Counts more bytes, or fewer if the number is negative. */
+    void add(final long bytes) {
+        usedBytes.addAndGet(bytes);
+    }
+
+    boolean isFull() {
+        return hasReached(limitBytes);
+    }
+
+    /** Returns whether even the reserve is used up, which is half as large as the room. */
+    boolean isReserveFull() {
+        return hasReached(limitBytes + limitBytes / 2);
+    }
+
+    private boolean hasReached(final long bytes) {
+        final boolean isFull = usedBytes.get() >= bytes;
+        if (isFull) {
+            wasFull.set(true);
+        }
+        return isFull;
+    }
+
+    /** Returns whether the room has been full since the last call. */
+    boolean takeWasFull() {
+        return wasFull.getAndSet(false);
+    }
+
+    /** Returns whether clients that do not continue must give their memory back. */
+    boolean isScarce() {
+        return usedBytes.get() > limitBytes / 2;
+    }
+}
