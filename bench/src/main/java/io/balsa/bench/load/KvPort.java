@@ -45,6 +45,8 @@ public final class KvPort implements CommandPort, ReplyHandler, AutoCloseable {
      */
     public void awaitConnected(final Duration timeout) {
         final long startNs = System.nanoTime();
+        // The node may have closed the connection since the last poll.
+        client.poll();
         while (!client.isConnected()) {
             if (System.nanoTime() - startNs > timeout.toNanos()) {
                 throw new IllegalStateException("no session with the cluster: seconds=" + timeout.toSeconds());

@@ -103,6 +103,11 @@ public final class LoadPhases implements AutoCloseable {
         port.awaitConnected(CONNECT_TIMEOUT);
     }
 
+    /** Waits until the cluster accepts commands. A client that was idle for long must connect again. */
+    public void awaitConnected() {
+        port.awaitConnected(CONNECT_TIMEOUT);
+    }
+
     /**
      * Runs a closed loop whose latencies are discarded.
      *

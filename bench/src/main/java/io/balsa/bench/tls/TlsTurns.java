@@ -104,8 +104,9 @@ public final class TlsTurns implements AutoCloseable {
         for (final Encryption encryption : order) {
             final LoadSpec spec =
                     new LoadSpec(name(encryption) + "-" + number, outstanding, null, LEAD_SECONDS, seconds);
-            final MeasuredLoad load =
-                    Objects.requireNonNull(loads.get(encryption)).run(spec);
+            final LoadPhases phases = Objects.requireNonNull(loads.get(encryption));
+            phases.awaitConnected();
+            final MeasuredLoad load = phases.run(spec);
             check(encryption, load.result().failure(0));
             final double commands = Math.max(1, load.completedMeanwhile());
             turns.put(
