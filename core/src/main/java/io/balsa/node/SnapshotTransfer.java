@@ -44,6 +44,9 @@ final class SnapshotTransfer implements Agent {
 
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int ANSWER_TICKS = 100;
+    /** In the middle of a part, the node waits this many times as long. The request has arrived then, and only the network stalls. */
+    private static final int STALL_FACTOR = 4;
+
     private static final int PATIENCE = 8;
     /** Number of ticks to wait after a disk error. */
     private static final int REST_TICKS = 200;
@@ -72,6 +75,9 @@ final class SnapshotTransfer implements Agent {
     private int sourceId;
     /** Number of ticks since the last message of the current member, or since the end of the last transfer. */
     private int silentTicks;
+
+    /** Whether the last bytes that arrived were not the end of a part. */
+    private boolean isInPart;
 
     private int restTicks;
     private int unanswered;
@@ -105,7 +111,7 @@ final class SnapshotTransfer implements Agent {
         final long electionNs =
                 TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
         answerTicks = (int) Math.max(ANSWER_TICKS, electionNs / TICK_NS);
-        requests = new PartRequests(CREDIT, answerTicks);
+        requests = new PartRequests(CREDIT, STALL_FACTOR * answerTicks);
         this.store = store;
         this.clock = clock;
         this.in = in;
@@ -127,7 +133,7 @@ final class SnapshotTransfer implements Agent {
         int work = tellEnd() ? 1 : 0;
         work += in.poll(handler, BATCH);
         // This is checked after the messages, because some may have arrived while this thread was blocked by the disk.
-        if (wanted != null && silentTicks >= answerTicks) {
+        if (wanted != null && silentTicks >= (isInPart ? STALL_FACTOR : 1) * answerTicks) {
             askAnother();
         }
         work += send();
@@ -186,10 +192,10 @@ final class SnapshotTransfer implements Agent {
             }
             case PART -> {
                 part.wrap(buffer, offset, length);
-                onArriving(from);
+                onArriving(false);
                 onPart(id, (int) number, length);
             }
-            case ARRIVING -> onArriving(from);
+            case ARRIVING -> onArriving(true);
             case GONE -> onGone(from, id);
             case AWAY -> onAway(from);
             case LEFT -> onLeft(from);
@@ -313,13 +319,18 @@ final class SnapshotTransfer implements Agent {
     private void onLeft(final int from) {
         sender.forget(from);
         if (from == sourceId) {
+            isInPart = false;
             requests.restart();
         }
     }
 
-    /** Keeps waiting for a member that is sending. The parts of another request would only wait behind those that are on their way. */
-    private void onArriving(final int from) {
-        if (wanted != null && from == sourceId) {
+    /**
+     * Keeps waiting while any member is sending, even one that was asked earlier. The parts of another request would only wait behind those that
+     * are on their way.
+     */
+    private void onArriving(final boolean isIncomplete) {
+        if (wanted != null) {
+            isInPart = isIncomplete;
             silentTicks = 0;
             requests.onArriving();
         }
@@ -387,6 +398,7 @@ final class SnapshotTransfer implements Agent {
 
     private void turnTo(final int memberId) {
         sourceId = memberId;
+        isInPart = false;
         silentTicks = 0;
         requests.restart();
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -434,6 +435,23 @@ class SnapshotTransferTest {
         runUntilEnded();
 
         assertThat(peer(3).ends).containsExactly("RECEIVED 120");
+    }
+
+    /** The network stalls in the middle of a part, or brings the parts of a member that was asked earlier. New requests would clog it. */
+    @Test
+    void shouldAskNoOtherMemberWhilePartsAreOnTheirWay() throws IOException {
+        silentId = 1;
+        peer(2).take(100);
+        peer(3).in.offer(SnapshotRing.Kind.RECEIVE, 1, peer(1).take(100), leastIndex, 0);
+
+        for (final int senderId : new int[] {1, 2, 2}) {
+            peer(3).in.offer(SnapshotRing.Kind.ARRIVING, senderId, SnapshotExchange.NO_SNAPSHOT, 0, 0);
+            LongStream.range(0, 3 * SILENCE_NS / STEP_NS).forEach(i -> step());
+        }
+        assertThat(served).isEmpty();
+
+        runUntilEnded();
+        assertThat(peer(3).ends).containsExactly("RECEIVED 100");
     }
 
     /** The connection breaks during the transfer, and both nodes forget the requests. */

@@ -37,7 +37,7 @@ final class SimSettings {
     private static final double SLOWEST_TRANSFER_NS = 20e9;
 
     /** Longest time that a node waits for the next part of a snapshot, with a slow clock. Then it asks another node. */
-    private static final double ANSWER_NS = 1e9;
+    private static final double ANSWER_NS = 2.5e9;
 
     private static final int TAIL_ENTRIES = 100;
     /** Those that a node keeps, the next one, and one more for its growth. */
