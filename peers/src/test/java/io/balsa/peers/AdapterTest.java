@@ -1,14 +1,13 @@
 package io.balsa.peers;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
-import java.util.stream.Stream;
-import io.balsa.bench.peers.system.StoreSystem;
-import io.balsa.bench.peers.system.StoreLoad;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import io.balsa.bench.peers.balsa.BalsaSystem;
 import io.balsa.bench.peers.system.PeerSystem;
+import io.balsa.bench.peers.system.StoreLoad;
+import io.balsa.bench.peers.system.StoreSystem;
 import io.balsa.bench.peers.trial.LoadFigures;
 import io.balsa.bench.peers.trial.PeerLoad;
 import io.balsa.bench.peers.trial.PeerTrial;
@@ -21,7 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests an adapter. The module of each adapter runs this test. */
@@ -41,6 +43,7 @@ final class AdapterTest {
     }
 
     @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void shouldMeasureEachStoreWithAllKindsOfLoads() throws Exception {
         final List<PeerSystem> stores =
                 systems().stream().filter(StoreSystem.class::isInstance).toList();
@@ -70,8 +73,19 @@ final class AdapterTest {
         for (final String name : List.of("data", "buffers", "hlog", "nodes")) {
             Files.createDirectories(own.resolve(name));
         }
-        final TrialPlan plan = new TrialPlan(system.name(), 1, 3, 2, true, loads, 1, 0.5, 1,
-                own.resolve("data").toString(), own.resolve("buffers").toString(), own.toString());
+        final TrialPlan plan = new TrialPlan(
+                system.name(),
+                1,
+                3,
+                2,
+                true,
+                loads,
+                1,
+                0.5,
+                1,
+                own.resolve("data").toString(),
+                own.resolve("buffers").toString(),
+                own.toString());
 
         final PeerTrial trial =
                 Trial.run(plan, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
