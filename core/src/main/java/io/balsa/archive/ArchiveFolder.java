@@ -184,7 +184,7 @@ final class ArchiveFolder implements AutoCloseable {
         snapshots.put(copy, SnapshotCopy.copy(disk, snapshot.path(), copy, progress));
     }
 
-    /** Deletes everything before one snapshot after the other, until the rest fits. */
+    /** Deletes the oldest files until the rest fits. The rest always begins with a snapshot. */
     void shrinkTo(final long maxBytes) throws IOException {
         for (final SnapshotFile base : new ArrayList<>(snapshots.values())) {
             if (bytes() <= maxBytes) {

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bases at least one, oldest first
  * @param lastIndex index of the last entry
+ * @param lastTerm its term
  * @param untilMs time until which the span has all committed entries, 0 if not known
  * @param firstClockMs time in the first entry that sets the clock of the cluster, {@link Long#MAX_VALUE} if there is none
  */
-public record ArchiveSpan(List<Base> bases, long lastIndex, long untilMs, long firstClockMs) {
+public record ArchiveSpan(List<Base> bases, long lastIndex, long lastTerm, long untilMs, long firstClockMs) {
     /**
      * A state from which entries can be replayed.
      *
@@ -46,6 +47,6 @@ public record ArchiveSpan(List<Base> bases, long lastIndex, long untilMs, long f
     @Override
     public String toString() {
         final String times = Instant.ofEpochMilli(fromMs()) + " to " + Instant.ofEpochMilli(untilMs);
-        return (hasTimes() ? times + ", " : "") + "index " + firstIndex() + " to " + lastIndex;
+        return (hasTimes() ? times + ", " : "") + "index " + firstIndex() + " to " + lastIndex + ", last term " + lastTerm;
     }
 }

@@ -28,6 +28,8 @@ final class EntryCopier implements AutoCloseable {
     private long currentMs;
 
     private long committedMs;
+    /** Index of the last entry that this copier has made durable. */
+    private long copiedIndex;
 
     EntryCopier(
             final Disk disk,
@@ -48,7 +50,7 @@ final class EntryCopier implements AutoCloseable {
      * @return false if the log no longer has the next entry, or if the node is still behind its archive
      */
     boolean copy() throws IOException {
-        // In this order, the first time is true for the entries up to the index, and so is the second one.
+        // In this order, the entries up to the index include all that were committed at newCurrentMs, and none after nowMs.
         final long newCurrentMs = node.currentMs();
         final long appliedIndex = node.appliedIndex();
         final long nowMs = node.timeMs();
@@ -102,6 +104,7 @@ final class EntryCopier implements AutoCloseable {
     private void commit(final EntryFileWriter file) throws IOException {
         folder.note(file.commit(node.owner(), currentMs - config.unnoticedMs()));
         committedMs = currentMs;
+        copiedIndex = file.lastIndex();
     }
 
     /** Opens the file for the next entry. Returns null if the log cannot continue the archive now. */
@@ -116,6 +119,12 @@ final class EntryCopier implements AutoCloseable {
             // A cluster that does not sync can lose committed entries, and then commit others.
             throw folder.foreign("different entry=" + lastIndex);
         }
+        if (lastIndex < copiedIndex) {
+            // Files were deleted. The entries that are copied again are older than the time that this copier has reached.
+            currentMs = 0;
+            committedMs = 0;
+        }
+        copiedIndex = lastIndex;
         if (last != null) {
             currentMs = Math.max(currentMs, last.head().completeMs());
         }

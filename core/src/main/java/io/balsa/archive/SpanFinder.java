@@ -32,6 +32,7 @@ final class SpanFinder implements EntryConsumer {
     private final List<Base> bases = new ArrayList<>();
 
     private long lastIndex = -1;
+    private long lastTerm;
     private long untilMs;
     private long clockMs;
     private long firstClockMs = UNKNOWN_MS;
@@ -55,7 +56,9 @@ final class SpanFinder implements EntryConsumer {
         if (previousIndex == 0) {
             bases.add(new Base(null, 0, head.createdMs()));
         } else if (nextSnapshotIndex() == previousIndex) {
-            bases.add(new Base(snapshots.remove().path(), previousIndex, head.createdMs()));
+            final SnapshotFile snapshot = snapshots.remove();
+            lastTerm = snapshot.head().term();
+            bases.add(new Base(snapshot.path(), previousIndex, head.createdMs()));
         }
     }
 
@@ -75,6 +78,7 @@ final class SpanFinder implements EntryConsumer {
             return;
         }
         lastIndex = index;
+        lastTerm = term;
         if (type == EntryType.TIME) {
             time.wrapAndApplyHeader(buffer, frameOffset + EntryFrame.HEADER_LENGTH, header);
             firstClockIndex = clockMs == 0 ? index : firstClockIndex;
@@ -107,12 +111,12 @@ final class SpanFinder implements EntryConsumer {
     private void endRun(final long nextBaseIndex) {
         if (!bases.isEmpty() && lastIndex > 0) {
             bases.replaceAll(this::withClock);
-            spans.add(new ArchiveSpan(bases, lastIndex, Math.max(untilMs, clockMs), firstClockMs));
+            spans.add(new ArchiveSpan(bases, lastIndex, lastTerm, Math.max(untilMs, clockMs), firstClockMs));
         }
         while (nextSnapshotIndex() < nextBaseIndex) {
             final SnapshotFile alone = snapshots.remove();
             final long index = alone.head().index();
-            spans.add(new ArchiveSpan(List.of(new Base(alone.path(), index, UNKNOWN_MS)), index, 0, UNKNOWN_MS));
+            spans.add(new ArchiveSpan(List.of(new Base(alone.path(), index, UNKNOWN_MS)), index, alone.head().term(), 0, UNKNOWN_MS));
         }
         bases.clear();
         untilMs = 0;

@@ -186,9 +186,10 @@ final class NodeArchive implements Agent, AutoCloseable {
 
         @Override
         public long currentMs() {
-            return status.isUpToDate(Long.MAX_VALUE)
-                    ? timeMs() - TimeUnit.NANOSECONDS.toMillis(status.stateAgeNs())
-                    : 0;
+            // The time is read first. A pause between the two calls then makes the result earlier.
+            final long nowMs = timeMs();
+            final long ageNs = status.provenStateAgeNs();
+            return ageNs == StateAge.NONE ? 0 : nowMs - TimeUnit.NANOSECONDS.toMillis(ageNs);
         }
 
         @Override

@@ -91,7 +91,7 @@ final class NodeParts implements AutoCloseable {
         opened.push(environment);
         try {
             dataDirectory = config.dataDirectory().toAbsolutePath().toString().getBytes(StandardCharsets.UTF_8);
-            status = new NodeStatus(environment.clock());
+            status = new NodeStatus(config, environment.clock());
             counters = new NodeCounters(config.nodeId());
             gracefulStop = new GracefulStop(config.getInt(NodeSetting.ELECTION_TICKS));
             stageTimes = StageRecorder.of(config, environment.clock());

@@ -89,8 +89,8 @@ public final class NodeRestore {
     public static void requireNewCluster(final long oldClusterId, final long clusterId) {
         if (clusterId == 0 || clusterId == oldClusterId) {
             throw new IllegalArgumentException("a restored cluster needs an id of its own: clusterId=" + clusterId
-                    + ", the backup's=" + oldClusterId
-                    + "; take another one, not 0, or nodes of the old cluster could not tell it from theirs");
+                    + ", in the backup=" + oldClusterId
+                    + "; choose another id except 0, so that old and new nodes reject each other");
         }
     }
 

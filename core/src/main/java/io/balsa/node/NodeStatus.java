@@ -62,9 +62,10 @@ public final class NodeStatus {
     private final AtomicReference<List<Member>> members = new AtomicReference<>(List.of());
 
     /** @param clock clock of the duty cycle */
-    NodeStatus(final NanoClock clock) {
+    NodeStatus(final NodeConfig config, final NanoClock clock) {
         this.clock = clock;
-        stateAge = new StateAge(clock.nanoTime());
+        final int electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
+        stateAge = new StateAge(clock.nanoTime(), TimeUnit.MILLISECONDS.toNanos(electionTicks * config.get(NodeSetting.TICK_MS)), 2 * electionTicks + 1);
     }
 
     /** Returns the role of the node. A node that has stopped is a follower. */
@@ -108,6 +109,11 @@ public final class NodeStatus {
      */
     public long stateAgeNs() {
         return stateAge.ns(clock.nanoTime());
+    }
+
+    /** See {@link StateAge#provenNs}. */
+    long provenStateAgeNs() {
+        return stateAge.provenNs(clock.nanoTime());
     }
 
     /** Returns whether the node has caught up since its start, and {@link #stateAgeNs} is not above a limit. */

@@ -9,20 +9,45 @@ import java.util.concurrent.atomic.AtomicLong;
  * When it has applied the entries up to this index, its state is as old as the note, and the node notes the next index. While it knows no
  * leader, the state gets older.
  *
+ * <p>A node needs some ticks to notice that its leader is gone, and a paused process has no ticks. So after a pause, it may consider a very old
+ * state new. {@link #provenNs} waits for these ticks.
+ *
  * <p>Threading: the consensus duty cycle calls {@link #tick}, and any thread may read.
  */
 final class StateAge {
-    private static final long NONE = Long.MAX_VALUE;
+    static final long NONE = Long.MAX_VALUE;
 
     /** Last time at which the state contained everything that was committed. Before the first one, the start of the node. */
     private final AtomicLong currentAtNs;
 
+    /** The same, except that it stays as it is for some ticks after a pause. */
+    private final AtomicLong provenAtNs = new AtomicLong(NONE);
+
+    private final long pauseNs;
+    private final int noticeTicks;
+    private long tickAtNs;
+    private int doubtfulTicks;
     private volatile boolean wasEverCurrent;
     private long notedIndex = NONE;
     private long notedAtNs;
 
-    StateAge(final long startNs) {
+    /**
+     * Starts the measurement.
+     *
+     * @param pauseNs a longer time between two ticks is a pause
+     * @param noticeTicks most ticks until the node notices that its leader is gone
+     */
+    StateAge(final long startNs, final long pauseNs, final int noticeTicks) {
         currentAtNs = new AtomicLong(startNs);
+        this.pauseNs = pauseNs;
+        this.noticeTicks = noticeTicks;
+        tickAtNs = startNs;
+    }
+
+    /** Returns the age in nanoseconds, without what the node has believed directly after a pause. {@link #NONE} if there is no such time yet. */
+    long provenNs(final long nowNs) {
+        final long atNs = provenAtNs.getAcquire();
+        return atNs == NONE ? NONE : Math.max(0, nowNs - atNs);
     }
 
     /** Returns the age in nanoseconds, at most the time since the start of the node. */
@@ -37,6 +62,8 @@ final class StateAge {
 
     /** @param leaderCommitIndex commit index that the current leader has reported, 0 for none */
     void tick(final long nowNs, final long leaderCommitIndex, final long appliedIndex) {
+        doubtfulTicks = nowNs - tickAtNs > pauseNs ? noticeTicks : Math.max(0, doubtfulTicks - 1);
+        tickAtNs = nowNs;
         if (leaderCommitIndex == 0) {
             notedIndex = NONE;
             return;
@@ -47,6 +74,9 @@ final class StateAge {
         }
         if (appliedIndex >= notedIndex) {
             currentAtNs.setRelease(notedAtNs);
+            if (doubtfulTicks == 0) {
+                provenAtNs.setRelease(notedAtNs);
+            }
             wasEverCurrent = true;
             notedIndex = NONE;
         }

@@ -147,7 +147,8 @@ public final class SnapshotCopy {
                 made = true;
                 writeParts(reader, head, file, progress);
             }
-            verify(disk, unfinished, bytes -> {});
+            // These bytes were counted already. But the caller may have other work between two chunks.
+            verify(disk, unfinished, bytes -> progress.accept(0));
             requireFree(disk, to);
             disk.rename(unfinished, to);
             done = true;

@@ -6,6 +6,7 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.disk.SimDisk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -241,6 +242,7 @@ class ArchiverTest {
     void shouldNameAMissingFileAndCopyItAgain() {
         node.maxBytes = SMALL_BYTES;
         node.write(1_500);
+        final long writtenMs = node.timeMs();
         node.settle();
         final List<Path> files = node.entryFiles();
 
@@ -254,6 +256,10 @@ class ArchiverTest {
 
         assertThat(node.report().problems()).isEmpty();
         assertThat(node.termsFrom(1)).hasSize(1_500);
+        final List<TimeMark> marks = new ArrayList<>();
+        ArchiveCheck.forEachEntry(
+                node.disk, ArchivedNode.FOLDER, 1, () -> false, marks::add, (index, term, type, buffer, offset, length) -> {});
+        assertThat(marks).as("no entry was committed after it was written").allMatch(mark -> mark.afterMs() <= writtenMs);
     }
 
     @Test

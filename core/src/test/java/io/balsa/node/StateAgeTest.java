@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class StateAgeTest {
-    private final StateAge age = new StateAge(1_000);
+    private final StateAge age = new StateAge(1_000, 40, 3);
 
     @Test
     void shouldBeAsOldAsTheNoteWhoseEntriesAreApplied() {
@@ -18,6 +18,20 @@ class StateAgeTest {
 
         age.tick(1_040, 400, 400);
         assertThat(age.ns(1_045)).isEqualTo(5);
+    }
+
+    @Test
+    void shouldProveNothingAfterAPauseUntilItCouldHaveMissedItsLeader() {
+        assertThat(age.provenNs(1_005)).isEqualTo(StateAge.NONE);
+        age.tick(1_010, 100, 100);
+
+        for (long nowNs = 9_000; nowNs <= 9_020; nowNs += 10) {
+            age.tick(nowNs, 100, 100);
+        }
+        assertThat(age.provenNs(9_020)).isEqualTo(9_020 - 1_010);
+
+        age.tick(9_030, 100, 100);
+        assertThat(age.provenNs(9_030)).isZero();
     }
 
     @Test

@@ -65,6 +65,9 @@ final class ArchiveRestore {
         try (ReplayedState state = replay(time, index)) {
             if (time != null) {
                 noteLaterWrites(state, time);
+            } else if (state.timeMs() > 0) {
+                // An archive may have failed long ago.
+                err.println("note: the last write in this state is from " + Instant.ofEpochMilli(state.timeMs()));
             }
             state.write(backup);
         }

@@ -100,7 +100,7 @@ final class LossList {
         }
         lines.add(
                 "  after " + backup.highestIndex()
-                        + ": any that only other nodes had; none if the directories are undamaged and a majority of the voters");
+                        + ": entries that only other nodes had. None is missing if these directories are undamaged and belong to a majority of the voters");
         addEntries(lines);
         addSessions(lines);
         return lines;

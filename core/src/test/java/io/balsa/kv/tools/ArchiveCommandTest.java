@@ -59,12 +59,13 @@ class ArchiveCommandTest {
 
         assertThat(exitCode("verify " + archive)).isZero();
         assertThat(output.toString(UTF_8))
-                .matches("whole: archive=.*node-1, bytes=\\d+, cluster=77, .*\n  covers .*Z to .*Z, index 1 to \\d+\n");
+                .matches("whole: archive=.*node-1, bytes=\\d+, cluster=77, .*\n  covers .*Z to .*Z, index 1 to \\d+, last term 1\n");
         assertThat(restored(" --at " + between)).isEqualTo("first");
         assertThat(restored(" --at " + between.atOffset(ZoneOffset.ofHours(-7))))
                 .isEqualTo("first");
         assertThat(restored(" --at-index " + firstIndex)).isEqualTo("first");
         assertThat(restored("")).isEqualTo("second");
+        assertThat(errors.toString()).contains("the last write in this state is from 2");
         assertThat(folder).isDirectoryNotContaining("glob:**.restoring*");
     }
 
@@ -113,7 +114,8 @@ class ArchiveCommandTest {
 
         assertThat(exitCode("verify --json " + archive)).isEqualTo(CommandLine.ExitCode.SOFTWARE);
         assertThat(output.toString(UTF_8)).contains("\"whole\":false", "storage is damaged: file=" + file, "gap: ");
-        assertRejected(restore(archive), "the newest entries in the archive are damaged");
+        assertThat(exitCode(restore(archive))).isEqualTo(CommandLine.ExitCode.SOFTWARE);
+        assertThat(errors.toString()).contains("the newest entries in the archive are damaged");
         assertThat(restored(" --at-index " + firstIndex)).isEqualTo("first");
     }
 
