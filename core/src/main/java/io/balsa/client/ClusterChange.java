@@ -42,7 +42,7 @@ public final class ClusterChange {
      * Adds a learner for a node that does not run yet. Start the node with the returned settings, its own data directory, and its address in
      * {@code advertise}. Keep the settings for later starts. No other node needs new settings or a restart.
      *
-     * <p>If the leader changes during the request, it may add a second learner, which no node uses. Remove it.
+     * <p>If the leader changes or the connection breaks, the request may add a second learner, which no node uses. Remove it.
      *
      * @param nodeId id of the new node; 0 lets the leader choose an unused one
      * @return the settings {@code cluster.id}, {@code node.id}, {@code members} and {@code first.members}

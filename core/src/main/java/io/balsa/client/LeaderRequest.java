@@ -150,7 +150,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
         if (inDoubt > 0) {
             return new IndeterminateOutcomeException(
                     "a request to the leader may or may not have been done: " + circumstances
-                            + "; it is safe to repeat it, but a node of an older release closes the connection");
+                            + "; check the members, and repeat it. A node of an older release closes the connection");
         }
         return new NoLeaderException("no leader accepted the request: " + circumstances
                 + "; check that a majority of the nodes is running and that the addresses are correct");

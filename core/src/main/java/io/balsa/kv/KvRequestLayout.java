@@ -50,9 +50,11 @@ public final class KvRequestLayout {
     /** Version of this layout. */
     public static final int FORMAT = 1;
     /** Newest version of the store's commands; see {@link io.balsa.statemachine.StateMachine#commandVersion}. */
-    public static final int COMMAND_VERSION = 2;
+    public static final int COMMAND_VERSION = 3;
     /** First version of the commands in which changes have revisions. */
     static final int REVISIONS_SINCE = 2;
+    /** First version of the commands in which the user of a session has rights. */
+    static final int SESSION_USERS_SINCE = 3;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
     /** Maximum length of a key in bytes. */

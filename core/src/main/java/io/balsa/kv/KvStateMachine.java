@@ -83,7 +83,7 @@ public final class KvStateMachine implements TimedStateMachine {
 
     @Override
     public int usersSince() {
-        return KvRequestLayout.REVISIONS_SINCE;
+        return KvRequestLayout.SESSION_USERS_SINCE;
     }
 
     @Override

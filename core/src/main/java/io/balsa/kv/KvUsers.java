@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and changes the users and roles of the store. As soon as the rights are enabled, only users with the role {@link KvRights#ROOT} may do
@@ -87,11 +88,28 @@ public final class KvUsers {
      * @throws IllegalArgumentException if the password is empty, because anyone could then log in as this user
      */
     public void putUser(final String name, final String password, final String... roles) {
+        final KvRights.User user = new KvRights.User(hash(name, password), List.of(roles));
+        change(rights -> rights.withUser(name, user));
+    }
+
+    /**
+     * Sets the password of a user, who keeps the current roles. Creates a missing user without roles.
+     *
+     * @param password null for a user who cannot log in, and needs a certificate
+     */
+    public void setPassword(final String name, final @Nullable String password) {
+        final KvPassword hashed = password == null ? null : hash(name, password);
+        change(rights -> {
+            final KvRights.User old = rights.users().get(name);
+            return rights.withUser(name, new KvRights.User(hashed, old == null ? List.of() : old.roles()));
+        });
+    }
+
+    private static KvPassword hash(final String name, final String password) {
         if (password.isEmpty()) {
             throw new IllegalArgumentException("the password is empty: user=" + name + "; nothing was changed");
         }
-        final KvRights.User user = new KvRights.User(KvPassword.of(password), List.of(roles));
-        change(rights -> rights.withUser(name, user));
+        return KvPassword.of(password);
     }
 
     /** Deletes a user. Its tokens become invalid. */

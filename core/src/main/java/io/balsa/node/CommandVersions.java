@@ -75,9 +75,9 @@ final class CommandVersions {
                 && (raisedTerm != raft.term() || apply.appliedIndex() >= raisedIndex);
     }
 
-    /** Returns whether the active version stays as it is, until a member connects or is upgraded. */
+    /** Returns whether the active version stays as it is, until a member connects or is upgraded, or the disk has space. */
     boolean isSettled() {
-        return isInForceKnown() && newestOfAllMembers() <= apply.commandVersion();
+        return isInForceKnown() && (newestOfAllMembers() <= apply.commandVersion() || !hasRoom());
     }
 
     private int newestOfAllMembers() {
@@ -93,8 +93,12 @@ final class CommandVersions {
         return newest;
     }
 
+    private boolean hasRoom() {
+        return log.canTake(EntryFrame.alignedLength(PAYLOAD_LENGTH));
+    }
+
     private void raise(final int version) {
-        final long index = log.canTake(EntryFrame.alignedLength(PAYLOAD_LENGTH)) ? raft.propose(1) : 0;
+        final long index = hasRoom() ? raft.propose(1) : 0;
         if (index > 0) {
             final UnsafeBuffer payload = new UnsafeBuffer(new byte[PAYLOAD_LENGTH]);
             new VersionEntryEncoder()

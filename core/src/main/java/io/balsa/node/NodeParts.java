@@ -128,7 +128,7 @@ final class NodeParts implements AutoCloseable {
             transport = transport(environment);
             clientPort = closing(environment.openClientPort(config, gatewayId, ingress, egress, statusSource()));
             addresses.connect(transport, clientPort);
-            final CommandVersions versions = commandVersions();
+            final CommandVersions versions = commandVersions(environment);
             final LeaderClock clock = clock(environment, versions, stateMachine);
             final WaitingReads waitingReads = waitingReads(environment, reads);
             final ClientRequests requests = requests(waitingReads, changes, egress, clock);
@@ -285,10 +285,10 @@ final class NodeParts implements AutoCloseable {
                 config.getInt(NodeSetting.MAX_RESPONSE_BYTES));
     }
 
-    private CommandVersions commandVersions() {
+    private CommandVersions commandVersions(final Environment environment) {
         final CommandVersions versions = new CommandVersions(
                 config.nodeId(), newestCommandVersion, raft, recovery.log(), transport, peerIndexes, apply);
-        SessionOwners.connect(config, clientPort, apply, recovery.log(), versions);
+        SessionOwners.connect(config, environment.clock(), clientPort, apply, recovery.log(), versions);
         return versions;
     }
 

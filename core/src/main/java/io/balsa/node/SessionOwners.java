@@ -6,6 +6,8 @@ import io.balsa.log.LogStore;
 import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.SessionUsers;
 import io.balsa.tls.TlsMode;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +21,19 @@ final class SessionOwners implements SessionGuard {
     private final SessionUsers users;
     private final LogStore log;
     private final CommandVersions versions;
+    private final NanoClock clock;
+    /** A leader that is cut off steps down within this time. */
+    private final long stepDownNs;
+    /** The highest unknown session id that a client has used, and since when. */
+    private long unknownId;
+
+    private long unknownSinceNs;
 
     private SessionOwners(
-            final TlsMode tls, final ApplyAgent apply, final LogStore log, final CommandVersions versions) {
-        this.tls = tls;
+            final NodeConfig config, final NanoClock clock, final ApplyAgent apply, final LogStore log, final CommandVersions versions) {
+        tls = config.tls().mode();
+        this.clock = clock;
+        stepDownNs = TimeUnit.MILLISECONDS.toNanos(3 * config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
         this.apply = apply;
         users = apply.users();
         this.log = log;
@@ -32,11 +43,12 @@ final class SessionOwners implements SessionGuard {
     /** Tells the port who owns a session, and the state machine who uses a connection. */
     static void connect(
             final NodeConfig config,
+            final NanoClock clock,
             final ClientPort port,
             final ApplyAgent apply,
             final LogStore log,
             final CommandVersions versions) {
-        port.guardSessions(new SessionOwners(config.tls().mode(), apply, log, versions));
+        port.guardSessions(new SessionOwners(config, clock, apply, log, versions));
         apply.users().useConnections(port::userOf);
     }
 
@@ -64,7 +76,19 @@ final class SessionOwners implements SessionGuard {
             // This node gives no session an owner, and accepts anyone as a member.
             return Decision.YES;
         }
-        // An id after the end of the log is a guess. Another user may soon get a session with it.
-        return sessionId > log.lastIndex() ? Decision.NO : Decision.LATER;
+        return sessionId > log.lastIndex() && isGuess(sessionId) ? Decision.NO : Decision.LATER;
+    }
+
+    /**
+     * Returns whether an id after the end of the log is a guess. Another user may soon get a session with it. But the id may also come from a
+     * newer leader, and then its session must not end. So it is a guess only if this node stays leader.
+     */
+    private boolean isGuess(final long sessionId) {
+        final long nowNs = clock.nanoTime();
+        if (sessionId > unknownId || nowNs - unknownSinceNs > 2 * stepDownNs) {
+            unknownId = sessionId;
+            unknownSinceNs = nowNs;
+        }
+        return nowNs - unknownSinceNs >= stepDownNs;
     }
 }

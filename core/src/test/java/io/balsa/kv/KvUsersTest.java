@@ -78,6 +78,14 @@ class KvUsersTest {
     }
 
     @Test
+    void shouldKeepTheRolesWhenOnlyThePasswordIsSet() {
+        withoutUser.login("admin", "strong").users().setPassword("ann", "new");
+
+        withoutUser.login("ann", "new").put(bytes("app/1"), VALUE);
+        rejected(KvStatus.WRONG_PASSWORD, () -> withoutUser.login("ann", "secret"));
+    }
+
+    @Test
     void shouldKeepAUserWhoCanChangeTheRights() {
         final KvUsers users = withoutUser.login("admin", "strong").users();
         users.change(rights -> rights.withUser("mute", new KvRights.User(null, List.of(KvRights.ROOT))));

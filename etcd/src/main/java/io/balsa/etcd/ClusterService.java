@@ -116,11 +116,12 @@ final class ClusterService {
     }
 
     private ClusterMember message(final Member member, final boolean isLearner) {
+        final String address = settings.addressOf(member);
         return new ClusterMember(
                 member.nodeId(),
                 "node-" + member.nodeId(),
                 List.of(peerUrl(member)),
-                List.of((settings.tls() == null ? "http://" : "https://") + settings.addressOf(member)),
+                address == null ? List.of() : List.of((settings.tls() == null ? "http://" : "https://") + address),
                 isLearner);
     }
 

@@ -87,9 +87,10 @@ record EtcdSettings(
         return settings;
     }
 
-    /** Returns the address at which clients reach the gateway of a member. */
+    /** Returns the address at which clients reach the gateway of a member, null if it is not known. */
+    @Nullable
     String addressOf(final Member member) {
-        return addresses.getOrDefault(member.nodeId(), member.host() + ":" + port);
+        return addresses.isEmpty() ? member.host() + ":" + port : addresses.get(member.nodeId());
     }
 
     /** Returns the maximum length of a request. */

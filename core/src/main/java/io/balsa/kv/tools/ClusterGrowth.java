@@ -35,12 +35,21 @@ final class ClusterGrowth {
         before.start();
         final int leaderId = before.awaitLeader(startTimeout);
         // This changes nothing. But if the user may not add nodes, it fails before the folder is changed.
-        new ClusterMembers(before.clientAddresses(), before.clusterId(), user, out).lead(leaderId);
-        final ClusterProcesses cluster = before.withJoining();
+        final ClusterMembers present = new ClusterMembers(before.clientAddresses(), before.clusterId(), user, out);
+        present.lead(leaderId);
+        // Other members may have joined from other folders or machines.
+        final ClusterSurvey survey = present.survey();
+        final ClusterProcesses cluster = before.withJoining(survey.highestId() + 1);
         final ClusterMembers members = new ClusterMembers(cluster.clientAddresses(), cluster.clusterId(), user, out);
         final int nodeId = cluster.joiningId();
         final NodeProcess newNode = cluster.node(nodeId);
-        if (members.survey().isOtherMember(nodeId) || tryJoin(members, nodeId)) {
+        final String known = survey.addressOfOther(nodeId);
+        if (known != null && !known.equals(newNode.member().clientAddress())) {
+            cluster.without(nodeId);
+            throw new ClusterException("another node has taken the id of the interrupted add: node=" + nodeId
+                    + ", address=" + known + "; run this command again");
+        }
+        if (known != null || tryJoin(members, nodeId)) {
             restart(cluster, newNode);
             members.promote(nodeId, newNode.member().clientAddress());
         } else {

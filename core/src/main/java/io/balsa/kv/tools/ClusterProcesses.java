@@ -193,7 +193,7 @@ public final class ClusterProcesses implements AutoCloseable {
     }
 
     /** Adds a new node to the description, as joining. Changes nothing if there is a joining node already. */
-    ClusterProcesses withJoining() {
+    ClusterProcesses withJoining(final int leastId) {
         if (joiningId != NO_NODE) {
             return this;
         }
@@ -202,7 +202,7 @@ public final class ClusterProcesses implements AutoCloseable {
                     + "; remove one first");
         }
         // A removed node keeps its data directory, which a new node must not use.
-        int nodeId = 1;
+        int nodeId = leastId;
         while (Files.exists(nodeFolder(folder, nodeId))) {
             nodeId++;
         }

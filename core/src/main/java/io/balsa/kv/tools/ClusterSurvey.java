@@ -71,9 +71,15 @@ final class ClusterSurvey {
         return problems;
     }
 
-    /** Returns whether the node with the newest state names another node as a member. */
-    boolean isOtherMember(final int nodeId) {
-        return otherMembers.containsKey(nodeId);
+    /** Returns the address that the node with the newest state has for another member, null for none. */
+    @Nullable
+    String addressOfOther(final int nodeId) {
+        return otherMembers.get(nodeId);
+    }
+
+    /** Returns the highest known id of all nodes, 0 for none. */
+    int highestId() {
+        return nodes.stream().mapToInt(Node::nodeId).max().orElse(0);
     }
 
     private void add(final int nodeId, final String address, final long clusterId) {

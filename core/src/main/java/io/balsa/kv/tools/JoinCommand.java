@@ -21,10 +21,11 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine;
 
 /** Starts a new node on this machine, and makes it a voter of a cluster that runs elsewhere. */
 @Command(
@@ -67,7 +68,7 @@ final class JoinCommand implements Callable<Integer> {
             names = "--config",
             paramLabel = "FILE",
             description =
-                    "Further settings of the new node, such as those for TLS. Its members and data.dir are ignored.")
+                    "Further settings of the new node, such as those for TLS. It may be the file of another member: its advertise, members and data.dir are ignored.")
     private @Nullable Path config;
 
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Any other setting; repeat the option for more.")
@@ -91,6 +92,7 @@ final class JoinCommand implements Callable<Integer> {
         final ClusterLock lock = ClusterLock.take(folder.get());
         try (lock) {
             isNew = JoinedNode.find(folder.get()).isEmpty();
+            JoinedNode.find(folder.get()).ifPresent(this::requireSameSettings);
             cluster = start(JoinedNode.find(folder.get()).orElseGet(this::create));
         }
         final Member self = cluster.nodes().get(0).member();
@@ -103,6 +105,25 @@ final class JoinCommand implements Callable<Integer> {
             members.add(self.nodeId());
         }
         return CommandLine.ExitCode.OK;
+    }
+
+    /** A repeated command starts the stored settings, and must not seem to change them. */
+    private void requireSameSettings(final JoinedNode joined) {
+        final Properties given = givenSettings();
+        if (nodeId != 0) {
+            given.setProperty("node.id", Integer.toString(nodeId));
+        }
+        final Properties stored = ServerProgram.read(joined.settingsFile());
+        for (final String key : given.stringPropertyNames()) {
+            final String value = given.getProperty(key);
+            final String before = stored.getProperty(key, "");
+            // The first call may have added ports to a host.
+            if (!before.equals(value) && !("advertise".equals(key) && before.matches(Pattern.quote(value) + ":\\d+:\\d+"))) {
+                throw new IllegalArgumentException("the node in this folder has joined with other settings: " + key + "="
+                        + before + ", given=" + value + "; change them in " + joined.settingsFile()
+                        + ", and run: cluster restart " + joined.nodeId());
+            }
+        }
     }
 
     private ClusterProcesses start(final JoinedNode joined) {
@@ -150,6 +171,7 @@ final class JoinCommand implements Callable<Integer> {
     private Properties givenSettings() {
         final Properties settings = config == null ? new Properties() : ServerProgram.read(config);
         OTHERS_KEYS.forEach(settings::remove);
+        settings.remove("advertise");
         for (final String key : further.keySet()) {
             if (OTHERS_KEYS.contains(key)) {
                 throw new IllegalArgumentException("the cluster or the folder decides this setting: --set " + key
@@ -162,7 +184,7 @@ final class JoinCommand implements Callable<Integer> {
         }
         // The node may start in another working directory.
         for (final String key : settings.stringPropertyNames()) {
-            if (key.matches("(etcd\\.)?tls\\.(certificate|key|authorities)")) {
+            if (key.matches("(etcd\\.)?tls\\.(certificate|key|authorities)|archive\\.dir")) {
                 settings.setProperty(
                         key, Path.of(settings.getProperty(key)).toAbsolutePath().toString());
             }

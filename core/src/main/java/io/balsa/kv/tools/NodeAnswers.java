@@ -43,7 +43,7 @@ record NodeAnswers(long clusterId) {
     /**
      * Waits until some nodes report the same leader, and that leader has applied an entry. Returns its id.
      *
-     * @param nodes all nodes, for messages
+     * @param nodes all nodes in the folder
      */
     int awaitLeader(final List<NodeProcess> awaited, final List<NodeProcess> nodes, final Duration timeout) {
         if (awaited.isEmpty()) {
@@ -53,7 +53,7 @@ record NodeAnswers(long clusterId) {
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
         while (true) {
             awaited.forEach(NodeAnswers::checkRuns);
-            final int leaderId = commonLeader(awaited);
+            final int leaderId = commonLeader(awaited, nodes);
             if (leaderId != 0) {
                 return leaderId;
             }
@@ -74,7 +74,7 @@ record NodeAnswers(long clusterId) {
         }
     }
 
-    private int commonLeader(final List<NodeProcess> awaited) {
+    private int commonLeader(final List<NodeProcess> awaited, final List<NodeProcess> nodes) {
         int leaderId = 0;
         boolean leads = false;
         for (final NodeProcess node : awaited) {
@@ -87,7 +87,9 @@ record NodeAnswers(long clusterId) {
                 return 0;
             }
             leaderId = report.leaderId();
-            leads |= report.role() == NodeRole.LEADER && report.appliedIndex() > 0;
+            // A node that has joined from another folder or machine is not asked.
+            final boolean isElsewhere = nodes.stream().noneMatch(own -> own.member().nodeId() == report.leaderId());
+            leads |= (report.role() == NodeRole.LEADER || isElsewhere) && report.appliedIndex() > 0;
         }
         return leads ? leaderId : 0;
     }

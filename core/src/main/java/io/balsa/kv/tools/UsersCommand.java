@@ -81,13 +81,12 @@ final class UsersCommand implements Callable<Integer> {
             throw new IllegalArgumentException("which roles? write --role or --no-roles, not both");
         }
         return change(users -> {
-            final KvRights rights = users.read().rights();
-            final KvRights.User old = rights.users().get(name);
-            if (roles != null) {
-                checkRoles(rights, roles);
+            if (roles == null && !hasNoRoles) {
+                users.setPassword(name, password == null ? null : new String(password));
+                return;
             }
-            final List<String> kept = old == null || hasNoRoles ? List.of() : old.roles();
-            final List<String> granted = roles == null ? kept : roles;
+            final List<String> granted = roles == null ? List.of() : roles;
+            checkRoles(users.read().rights(), granted);
             if (password == null) {
                 users.change(current -> current.withUser(name, new KvRights.User(null, granted)));
             } else {

@@ -14,6 +14,7 @@ import io.balsa.client.StatusReport;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.codec.sbe.client.CommandReplyDecoder;
+import io.balsa.codec.sbe.client.LeaderChangeDecoder;
 import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.client.ReplyDecoder;
 import io.balsa.codec.sbe.client.SessionOpenedDecoder;
@@ -52,6 +53,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the user in a client's certificate: into its session, the rights of the store, snapshots, and {@code scripts/log}. */
 class CertificateUsersTest {
@@ -168,9 +171,37 @@ class CertificateUsersTest {
                 .isEqualTo(ResponseStatus.SESSION_UNKNOWN);
     }
 
+    /** The client would give up its session, and a command of it could still be applied after those of the next one. */
     @Test
-    void shouldIgnoreTheUserWhileOldNodesMayApplyTheLog() {
-        start(config(TlsMode.OPTIONAL).set(NodeSetting.MAX_COMMAND_VERSION, 0));
+    void shouldNotDenyTheSessionOfANewerLeaderWhenItIsCutOff() {
+        final Member other = new Member(2, "127.0.0.1", Ports.free(), Ports.free());
+        final NodeConfig follower = config(TlsMode.REQUIRED)
+                .nodeId(2)
+                .members(member, other)
+                .dataDirectory(data.resolve("follower"))
+                .tls(authority.node(TlsMode.REQUIRED, CLUSTER_ID, 2))
+                .set(NodeSetting.ELECTION_TICKS, 100_000)
+                .build();
+        final RaftNode second = closing(RaftNode.launch(follower, new KvStateMachine()));
+        start(config(TlsMode.REQUIRED).members(member, other).set(NodeSetting.ELECTION_TICKS, 150));
+        final Connection ann = connect(tls("ann"));
+        second.close();
+
+        final UnsafeBuffer answer = ann.exchange(ForeignFrames.command(1_000, 1, "anything"));
+
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(answer, WireFrame.HEADER_LENGTH);
+        assertThat(header.templateId() == LeaderChangeDecoder.TEMPLATE_ID
+                        ? ResponseStatus.NOT_LEADER
+                        : ResponseStatus.of(new CommandReplyDecoder()
+                                .wrapAndApplyHeader(answer, WireFrame.HEADER_LENGTH, header)
+                                .status()))
+                .isEqualTo(ResponseStatus.NOT_LEADER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void shouldIgnoreTheUserWhileOldNodesMayApplyTheLog(final int commandVersion) {
+        start(config(TlsMode.OPTIONAL).set(NodeSetting.MAX_COMMAND_VERSION, commandVersion));
         final long sessionId = connect(tls("ann")).openSession();
         client("ann").put(KEY, VALUE);
 

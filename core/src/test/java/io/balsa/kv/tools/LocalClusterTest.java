@@ -158,6 +158,8 @@ class LocalClusterTest {
         try {
             assertThat(printed(join + before)).contains("node 2 is a learner", "node 2 votes: voters=(1 2)");
             assertThat(printed(join + before)).as("repeated").contains("node 2 votes: voters=(1 2)");
+            assertThat(cluster(join + Ports.free() + ":" + newClientPort)).isEqualTo(2);
+            assertThat(errors.toString()).contains("has joined with other settings");
             final Path settings = other.resolve("node-2/node.properties");
             Files.writeString(
                     settings,
@@ -169,7 +171,8 @@ class LocalClusterTest {
             assertThat(printed("status --at " + seed))
                     .contains("127.0.0.1:" + newClientPort)
                     .doesNotContain("down");
-            assertThat(printed("remove 1" + there)).contains("voters=(2)").doesNotContain("stopped");
+            assertThat(printed("add")).as("the first folder has no node 2").contains("node 3 votes: voters=(1 2 3)");
+            assertThat(printed("remove 1" + there)).contains("voters=(2 3)").doesNotContain("stopped");
             assertThat(printed("get city" + there)).isEqualTo("Lisbon" + System.lineSeparator());
             assertThat(cluster("add" + there)).isEqualTo(1);
             assertThat(errors.toString()).contains("this folder contains only one node");
@@ -248,7 +251,7 @@ class LocalClusterTest {
     @Test
     void shouldFinishAnInterruptedAddWhenRunAgain() {
         final ClusterProcesses interrupted =
-                ClusterProcesses.create(folder, 1, firstPort, profile()).withJoining();
+                ClusterProcesses.create(folder, 1, firstPort, profile()).withJoining(1);
         assertThat(cluster("start")).as(errors.toString()).isZero();
         assertThat(interrupted.node(2).isRunning()).isFalse();
 
