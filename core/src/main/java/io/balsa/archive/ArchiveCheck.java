@@ -119,8 +119,9 @@ public final class ArchiveCheck {
         }
         final long lastIndex = spans.isEmpty() ? 0 : spans.get(spans.size() - 1).lastIndex();
         if (highestIndex > lastIndex && spans.isEmpty()) {
-            problems.add("nothing can be restored, because there is no snapshot before the entries; if the archive is new,"
-                    + " wait until the node has copied one");
+            problems.add(
+                    "nothing can be restored, because there is no snapshot before the entries; if the archive is new,"
+                            + " wait until the node has copied one");
         } else if (highestIndex > lastIndex) {
             problems.add("gap: the states after index " + lastIndex + " cannot be restored, although the archive has"
                     + " had entries up to " + highestIndex + "; for these times, use the archive of another node");

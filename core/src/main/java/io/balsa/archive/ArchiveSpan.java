@@ -47,6 +47,7 @@ public record ArchiveSpan(List<Base> bases, long lastIndex, long lastTerm, long 
     @Override
     public String toString() {
         final String times = Instant.ofEpochMilli(fromMs()) + " to " + Instant.ofEpochMilli(untilMs);
-        return (hasTimes() ? times + ", " : "") + "index " + firstIndex() + " to " + lastIndex + ", last term " + lastTerm;
+        return (hasTimes() ? times + ", " : "") + "index " + firstIndex() + " to " + lastIndex + ", last term "
+                + lastTerm;
     }
 }

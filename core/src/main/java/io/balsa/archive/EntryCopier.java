@@ -50,7 +50,8 @@ final class EntryCopier implements AutoCloseable {
      * @return false if the log no longer has the next entry, or if the node is still behind its archive
      */
     boolean copy() throws IOException {
-        // In this order, the entries up to the index include all that were committed at newCurrentMs, and none after nowMs.
+        // In this order, the entries up to the index include all that were committed at newCurrentMs, and none after
+        // nowMs.
         final long newCurrentMs = node.currentMs();
         final long appliedIndex = node.appliedIndex();
         final long nowMs = node.timeMs();
@@ -120,7 +121,8 @@ final class EntryCopier implements AutoCloseable {
             throw folder.foreign("different entry=" + lastIndex);
         }
         if (lastIndex < copiedIndex) {
-            // Files were deleted. The entries that are copied again are older than the time that this copier has reached.
+            // Files were deleted. The entries that are copied again are older than the time that this copier has
+            // reached.
             currentMs = 0;
             committedMs = 0;
         }

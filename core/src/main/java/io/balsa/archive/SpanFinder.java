@@ -116,7 +116,12 @@ final class SpanFinder implements EntryConsumer {
         while (nextSnapshotIndex() < nextBaseIndex) {
             final SnapshotFile alone = snapshots.remove();
             final long index = alone.head().index();
-            spans.add(new ArchiveSpan(List.of(new Base(alone.path(), index, UNKNOWN_MS)), index, alone.head().term(), 0, UNKNOWN_MS));
+            spans.add(new ArchiveSpan(
+                    List.of(new Base(alone.path(), index, UNKNOWN_MS)),
+                    index,
+                    alone.head().term(),
+                    0,
+                    UNKNOWN_MS));
         }
         bases.clear();
         untilMs = 0;

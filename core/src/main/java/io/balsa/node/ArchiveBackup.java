@@ -107,8 +107,8 @@ public final class ArchiveBackup {
                 parts.stream().mapToLong(part -> part.span().lastIndex()).max().orElse(0);
         for (final ArchiveReport node : nodes) {
             if (node.highestIndex() > index) {
-                throw new StorageException("the newest entries in the archive are damaged or follow a gap:"
-                        + " folder=" + node.folder() + "; " + choices());
+                throw new StorageException("the newest entries in the archive are damaged or follow a gap:" + " folder="
+                        + node.folder() + "; " + choices());
             }
         }
         return atIndex(stateMachines, index);

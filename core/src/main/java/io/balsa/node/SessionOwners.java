@@ -30,10 +30,15 @@ final class SessionOwners implements SessionGuard {
     private long unknownSinceNs;
 
     private SessionOwners(
-            final NodeConfig config, final NanoClock clock, final ApplyAgent apply, final LogStore log, final CommandVersions versions) {
+            final NodeConfig config,
+            final NanoClock clock,
+            final ApplyAgent apply,
+            final LogStore log,
+            final CommandVersions versions) {
         tls = config.tls().mode();
         this.clock = clock;
-        stepDownNs = TimeUnit.MILLISECONDS.toNanos(3 * config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
+        stepDownNs = TimeUnit.MILLISECONDS.toNanos(
+                3 * config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
         this.apply = apply;
         users = apply.users();
         this.log = log;

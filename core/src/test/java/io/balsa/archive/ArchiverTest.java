@@ -258,8 +258,15 @@ class ArchiverTest {
         assertThat(node.termsFrom(1)).hasSize(1_500);
         final List<TimeMark> marks = new ArrayList<>();
         ArchiveCheck.forEachEntry(
-                node.disk, ArchivedNode.FOLDER, 1, () -> false, marks::add, (index, term, type, buffer, offset, length) -> {});
-        assertThat(marks).as("no entry was committed after it was written").allMatch(mark -> mark.afterMs() <= writtenMs);
+                node.disk,
+                ArchivedNode.FOLDER,
+                1,
+                () -> false,
+                marks::add,
+                (index, term, type, buffer, offset, length) -> {});
+        assertThat(marks)
+                .as("no entry was committed after it was written")
+                .allMatch(mark -> mark.afterMs() <= writtenMs);
     }
 
     @Test

@@ -19,7 +19,14 @@ class NodeStatusTest {
     @TempDir
     private Path directory;
 
-    private final NodeStatus status = new NodeStatus(NodeConfig.builder().clusterId(7).nodeId(1).members(new Member(1, "unused", 1, 2)).dataDirectory(Path.of("unused")).build(), SystemNanoClock.INSTANCE);
+    private final NodeStatus status = new NodeStatus(
+            NodeConfig.builder()
+                    .clusterId(7)
+                    .nodeId(1)
+                    .members(new Member(1, "unused", 1, 2))
+                    .dataDirectory(Path.of("unused"))
+                    .build(),
+            SystemNanoClock.INSTANCE);
     private long sum;
 
     @Test

@@ -53,7 +53,9 @@ final class ArchiveText {
     }
 
     private static void put(final ObjectNode node, final ArchiveSpan span) {
-        node.put("firstIndex", span.firstIndex()).put("lastIndex", span.lastIndex()).put("lastTerm", span.lastTerm());
+        node.put("firstIndex", span.firstIndex())
+                .put("lastIndex", span.lastIndex())
+                .put("lastTerm", span.lastTerm());
         if (span.hasTimes()) {
             node.put("from", Instant.ofEpochMilli(span.fromMs()).toString())
                     .put("until", Instant.ofEpochMilli(span.untilMs()).toString());

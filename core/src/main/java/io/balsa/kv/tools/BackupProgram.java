@@ -1,7 +1,6 @@
 package io.balsa.kv.tools;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.balsa.archive.ArchiveCheck;
 import io.balsa.archive.ArchiveReport;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Scanner;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,7 +31,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine;
 
 /**
  * Main class of {@code scripts/backup}: backs up a cluster, and creates a new cluster from a backup or an archive.
@@ -212,7 +211,8 @@ public final class BackupProgram {
             print("whole", ClusterRestore.verify(disk, requireFile(source), progress()));
             return CommandLine.ExitCode.OK;
         }
-        final List<ArchiveReport> nodes = ArchiveBackup.of(disk, absolute(source), progress()).nodes();
+        final List<ArchiveReport> nodes =
+                ArchiveBackup.of(disk, absolute(source), progress()).nodes();
         (asJson ? List.of(Json.line(ArchiveText.json(nodes))) : ArchiveText.lines(nodes)).forEach(out::println);
         return ArchiveText.isWhole(nodes) ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }

@@ -23,9 +23,9 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine;
 
 /** Starts a new node on this machine, and makes it a voter of a cluster that runs elsewhere. */
 @Command(
@@ -118,10 +118,12 @@ final class JoinCommand implements Callable<Integer> {
             final String value = given.getProperty(key);
             final String before = stored.getProperty(key, "");
             // The first call may have added ports to a host.
-            if (!before.equals(value) && !("advertise".equals(key) && before.matches(Pattern.quote(value) + ":\\d+:\\d+"))) {
-                throw new IllegalArgumentException("the node in this folder has joined with other settings: " + key + "="
-                        + before + ", given=" + value + "; change them in " + joined.settingsFile()
-                        + ", and run: cluster restart " + joined.nodeId());
+            if (!before.equals(value)
+                    && !("advertise".equals(key) && before.matches(Pattern.quote(value) + ":\\d+:\\d+"))) {
+                throw new IllegalArgumentException(
+                        "the node in this folder has joined with other settings: " + key + "="
+                                + before + ", given=" + value + "; change them in " + joined.settingsFile()
+                                + ", and run: cluster restart " + joined.nodeId());
             }
         }
     }

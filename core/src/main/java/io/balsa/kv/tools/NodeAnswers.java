@@ -88,7 +88,8 @@ record NodeAnswers(long clusterId) {
             }
             leaderId = report.leaderId();
             // A node that has joined from another folder or machine is not asked.
-            final boolean isElsewhere = nodes.stream().noneMatch(own -> own.member().nodeId() == report.leaderId());
+            final boolean isElsewhere =
+                    nodes.stream().noneMatch(own -> own.member().nodeId() == report.leaderId());
             leads |= (report.role() == NodeRole.LEADER || isElsewhere) && report.appliedIndex() > 0;
         }
         return leads ? leaderId : 0;

@@ -59,7 +59,8 @@ class ArchiveCommandTest {
 
         assertThat(exitCode("verify " + archive)).isZero();
         assertThat(output.toString(UTF_8))
-                .matches("whole: archive=.*node-1, bytes=\\d+, cluster=77, .*\n  covers .*Z to .*Z, index 1 to \\d+, last term 1\n");
+                .matches(
+                        "whole: archive=.*node-1, bytes=\\d+, cluster=77, .*\n  covers .*Z to .*Z, index 1 to \\d+, last term 1\n");
         assertThat(restored(" --at " + between)).isEqualTo("first");
         assertThat(restored(" --at " + between.atOffset(ZoneOffset.ofHours(-7))))
                 .isEqualTo("first");

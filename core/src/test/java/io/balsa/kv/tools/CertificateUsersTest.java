@@ -190,11 +190,12 @@ class CertificateUsersTest {
         final UnsafeBuffer answer = ann.exchange(ForeignFrames.command(1_000, 1, "anything"));
 
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(answer, WireFrame.HEADER_LENGTH);
-        assertThat(header.templateId() == LeaderChangeDecoder.TEMPLATE_ID
-                        ? ResponseStatus.NOT_LEADER
-                        : ResponseStatus.of(new CommandReplyDecoder()
-                                .wrapAndApplyHeader(answer, WireFrame.HEADER_LENGTH, header)
-                                .status()))
+        assertThat(
+                        header.templateId() == LeaderChangeDecoder.TEMPLATE_ID
+                                ? ResponseStatus.NOT_LEADER
+                                : ResponseStatus.of(new CommandReplyDecoder()
+                                        .wrapAndApplyHeader(answer, WireFrame.HEADER_LENGTH, header)
+                                        .status()))
                 .isEqualTo(ResponseStatus.NOT_LEADER);
     }
 
