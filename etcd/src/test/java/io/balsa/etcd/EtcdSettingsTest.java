@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,10 +19,22 @@ final class EtcdSettingsTest {
             .dataDirectory(Path.of("data"))
             .build();
 
+    private static final Member JOINED = new Member(3, "three", 1, 2);
+
     @Test
     void shouldExpectTheSamePortOnAllHosts() {
-        assertThat(EtcdSettings.of(settings("etcd.port", "2379"), NODE).addresses())
-                .isEqualTo(Map.of(1, "one:2379", 2, "two:2379"));
+        final EtcdSettings settings = EtcdSettings.of(settings("etcd.port", "2379"), NODE);
+
+        assertThat(NODE.members()).map(settings::addressOf).containsExactly("one:2379", "two:2379");
+        assertThat(settings.addressOf(JOINED)).isEqualTo("three:2379");
+    }
+
+    @Test
+    void shouldGuessNoAddressWhenTheSettingListsThem() {
+        final EtcdSettings settings = EtcdSettings.of(settings("etcd.addresses", "1=one:5,2=one:6"), NODE);
+
+        assertThat(NODE.members()).map(settings::addressOf).containsExactly("one:5", "one:6");
+        assertThat(settings.addressOf(JOINED)).isNull();
     }
 
     @ParameterizedTest
