@@ -161,6 +161,10 @@ final class NodeParts implements AutoCloseable {
         return administration;
     }
 
+    AddressExchange addresses() {
+        return addresses;
+    }
+
     Raft raft() {
         return raft;
     }
@@ -395,7 +399,7 @@ final class NodeParts implements AutoCloseable {
     }
 
     /** Returns whether a peer is connected and has sent its first message, which contains the newest command version that it can apply. */
-    private boolean isConnected(final int peerId) {
+    boolean isConnected(final int peerId) {
         return transport.isConnected(peerId) && peerIndexes.hasHeardFrom(peerId);
     }
 

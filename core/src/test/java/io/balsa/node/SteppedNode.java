@@ -3,7 +3,9 @@ package io.balsa.node;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.log.LogStore;
 import io.balsa.statemachine.StateMachine;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.AgentInvoker;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node whose agents a simulator runs one by one. The simulator can also inspect the node. Syncs of the log and work on snapshots take
@@ -63,6 +65,24 @@ public final class SteppedNode {
     /** Returns the time until the next tick in nanoseconds, by the clock of the node. */
     public long untilNextTickNs() {
         return node.parts().consensusAgent().untilNextTickNs();
+    }
+
+    /** Requests the id and the settings of a new node; see {@link Administration#join}. */
+    public CompletableFuture<String> join(final int wantedId) {
+        return node.parts().administration().join(wantedId);
+    }
+
+    /** Returns the address that this node has for itself or one of its peers, null for any other node. */
+    public @Nullable Member addressOf(final int nodeId) {
+        return node.parts().addresses().members().stream()
+                .filter(member -> member.nodeId() == nodeId)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns whether a peer is connected and has sent its first message. */
+    public boolean isConnected(final int peerId) {
+        return node.parts().isConnected(peerId);
     }
 
     /** Returns the visible state of the core. */

@@ -41,6 +41,12 @@ enum Effect {
     LOST_AFTER_ANOTHER,
     /** A node lost acknowledged entries in a run with membership changes. */
     LOST_AMONG_OTHER_MEMBERS,
+    /** A node got its id and its settings from the leader. */
+    JOINED,
+    /** A node moved to another address with its data, and the others got no new settings. */
+    MOVED,
+    /** A node moved to another address with an empty disk, and the others got no new settings. */
+    MOVED_EMPTY,
     /** A command exceeded the leader's limit. */
     COMMAND_TOO_LONG,
     /** A message was lost, and later its connection. */

@@ -43,6 +43,7 @@ class EffectsTest {
         run("echo", 7, 17);
         run("loss", 2, 4, 5, 6, 7, 8, 11, 13, 14, 15, 17);
         run("minority", 4, 11);
+        run("move", 1, 2, 3, 4, 5);
         run("mute", 7);
         run("overload", 3, 4, 16, 23);
         run("repair", 17);

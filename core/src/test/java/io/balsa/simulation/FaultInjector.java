@@ -4,7 +4,9 @@ import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.network.ProtocolVersions;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts the faults of a run, and ends them after their duration.
@@ -33,6 +35,7 @@ final class FaultInjector {
     private final MembershipFaults memberships;
     private final LastingFaults lasting;
     private final Losses losses;
+    private final @Nullable AddressOperator mover;
 
     private boolean calm;
 
@@ -41,6 +44,8 @@ final class FaultInjector {
         memberships = new MembershipFaults(cluster);
         lasting = new LastingFaults(cluster.scheduler());
         losses = new Losses(cluster);
+        final AddressSettings addresses = cluster.settings().addresses();
+        mover = addresses == null ? null : new AddressOperator(cluster, addresses, losses);
     }
 
     /** Schedules all faults. */
@@ -79,6 +84,9 @@ final class FaultInjector {
     /** Ends all faults and repairs their effects. */
     void calm() {
         calm = true;
+        if (mover != null) {
+            mover.calm();
+        }
         lasting.endAll();
         cluster.machines().forEach(SimMachine::heal);
         upgradeTooOld();
@@ -156,6 +164,8 @@ final class FaultInjector {
             case ECHO -> cluster.network().echo(fault.node());
             case RETIRE -> machine(fault).retire();
             case MOVE -> move(fault);
+            case RELOCATE -> Objects.requireNonNull(mover).relocate(fault);
+            case RELOCATE_ALL -> Objects.requireNonNull(mover).relocateAll(fault);
             default -> throw new IllegalArgumentException("unknown kind of fault: " + fault);
         }
     }
@@ -399,7 +409,7 @@ final class FaultInjector {
         });
     }
 
-    /** Addresses are settings. So the other nodes must restart with the new address to find the node, which restarts first. */
+    /** The node does not announce its address. So the other nodes must restart with the new address to find the node, which restarts first. */
     private void move(final Fault fault) {
         cluster.settings().move(fault.node());
         // Until then, clients find the node only if another node tells them its address.

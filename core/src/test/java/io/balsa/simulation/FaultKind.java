@@ -87,6 +87,10 @@ enum FaultKind {
      * A node gets a new address. All nodes restart one after another, this one first, each with the current addresses; parameter as below.
      */
     MOVE,
+    /** A node restarts at another address and announces it. The settings of the other nodes do not change. */
+    RELOCATE,
+    /** All nodes restart at other addresses at once. Each one gets only its own new address, and that of the same other node. */
+    RELOCATE_ALL,
     /**
      * All nodes restart one after another, as in an upgrade. Nodes that acted like an older release stop doing so, and their state machines
      * get a new build. Parameter: pause between two restarts, in microseconds.

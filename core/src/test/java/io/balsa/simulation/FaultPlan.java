@@ -45,6 +45,7 @@ final class FaultPlan {
     private boolean mixesAll;
     private boolean beginsSmall;
     private boolean isUpgrade;
+    private boolean movesNodes;
     /** 0 for any number. */
     private int nodes;
 
@@ -89,6 +90,11 @@ final class FaultPlan {
 
     FaultPlan withFewFounders() {
         beginsSmall = true;
+        return this;
+    }
+
+    FaultPlan withMovingNodes() {
+        movesNodes = true;
         return this;
     }
 
@@ -206,6 +212,7 @@ final class FaultPlan {
         plan.mixesAll = mixesAll;
         plan.beginsSmall = beginsSmall;
         plan.isUpgrade = isUpgrade;
+        plan.movesNodes = movesNodes;
         return plan.withCallers(callers).withReaders(readers);
     }
 
@@ -227,6 +234,11 @@ final class FaultPlan {
     /** Returns whether a rolling upgrade of the state machine is under way during the faults, and ends afterwards. */
     boolean isUpgrade() {
         return isUpgrade;
+    }
+
+    /** Returns whether nodes join and move without new settings for the others. */
+    boolean movesNodes() {
+        return movesNodes;
     }
 
     /** Returns whether there are no faults. */
@@ -320,9 +332,11 @@ final class FaultPlan {
         }
         final SimRandom random = SimRandom.of(seed, "mixture", 0);
         final FaultPlan mixture = new FaultPlan(name, seconds, intensity);
+        final List<FaultPlan> plans =
+                all().stream().filter(plan -> !plan.movesNodes).toList();
         for (long left = random.between(3, 8); left > 0; left--) {
             final List<Map.Entry<Aim, Double>> aims =
-                    List.copyOf(all().get(random.below(all().size())).perSecond.entrySet());
+                    List.copyOf(plans.get(random.below(plans.size())).perSecond.entrySet());
             if (!aims.isEmpty()) {
                 final Map.Entry<Aim, Double> aim = aims.get(random.below(aims.size()));
                 mixture.perSecond.put(aim.getKey(), aim.getValue());

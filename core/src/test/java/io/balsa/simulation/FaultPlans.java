@@ -31,6 +31,8 @@ import static io.balsa.simulation.FaultKind.ONE_WAY_CUT;
 import static io.balsa.simulation.FaultKind.PARTITION;
 import static io.balsa.simulation.FaultKind.PAUSE;
 import static io.balsa.simulation.FaultKind.READ_ERROR;
+import static io.balsa.simulation.FaultKind.RELOCATE;
+import static io.balsa.simulation.FaultKind.RELOCATE_ALL;
 import static io.balsa.simulation.FaultKind.RENEW;
 import static io.balsa.simulation.FaultKind.REORDER;
 import static io.balsa.simulation.FaultKind.REPEAT;
@@ -200,6 +202,21 @@ final class FaultPlans {
                     .with(WIPE, 0.5)
                     .with(BLACKOUT, EMPTY_DISK, 1)
                     .withFewFounders(),
+            new FaultPlan("move", 5)
+                    .with(RELOCATE, 1)
+                    .with(RELOCATE, EMPTY_DISK, 2)
+                    .with(RELOCATE_ALL, 0.15)
+                    .with(MEMBERSHIP, 1.5)
+                    .with(TRANSFER, 0.5)
+                    .with(WIPE, 1)
+                    .with(CRASH, 0.3)
+                    .with(CRASH, MEMBERSHIP_APPLIED, 0.3)
+                    .with(CRASH_IN_OPERATION, 0.2)
+                    .with(BLACKOUT, 0.1)
+                    .with(PARTITION, 0.3)
+                    .with(ISOLATE, LEADING, 0.2)
+                    .with(SNAPSHOT, 0.3)
+                    .withMovingNodes(),
             new FaultPlan("overload", 3)
                     .with(SLOW_NODE, 0.4)
                     .with(SLOW_SYNC, 0.4)

@@ -75,7 +75,7 @@ final class FaultText {
             case CLOCK_DRIFT -> "clock";
             case SYNC_ERROR, WRITE_ERROR, READ_ERROR, DISK_FULL, SLOW_SYNC -> "disk";
             case BIT_ROT, WORN_PAGE, LOST_FILE, LOST_SYNC, OLD_FILE, OLD_COPY -> "disk";
-            case MOVE -> "address";
+            case MOVE, RELOCATE, RELOCATE_ALL -> "address";
             case MEMBERSHIP -> "membership";
             case TRANSFER -> "transfer";
             case SNAPSHOT -> "snapshot";
@@ -103,7 +103,8 @@ final class FaultText {
             case CLOCK_DRIFT -> "its clock runs at " + parameter + " %";
             case DISK_FULL -> parameter + " bytes are left";
             case SYNC_ERROR, WRITE_ERROR -> DiskError.of(fault).toString();
-            case MOVE -> "moves to another address";
+            case MOVE, RELOCATE -> "moves to another address";
+            case RELOCATE_ALL -> "all nodes move to other addresses";
             case OLD_FILE -> "a copy of a file is made";
             case OLD_COPY -> "a copy of the disk is made";
             default -> fault.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');

@@ -36,8 +36,7 @@ final class MembershipFaults {
         for (int i = 1 + (int) (choice & 1); i > 0; i--) {
             rest >>= 2;
             final int subject = 1 + (int) (rest / 4 % nodes);
-            if (!cluster.machines().stream().allMatch(machine -> machine.knows(subject))) {
-                // An operator first adds the address to the settings of all nodes.
+            if (!mayChange(subject, node)) {
                 return;
             }
             change.add(OPERATIONS[(int) (rest % OPERATIONS.length)], subject);
@@ -47,6 +46,14 @@ final class MembershipFaults {
         change.transition(TRANSITIONS[(int) (rest % TRANSITIONS.length)]);
         final CompletableFuture<Void> unused =
                 cluster.requests().change(node, change.build()).thenAccept(this::tellRemoved);
+    }
+
+    /** If nodes do not announce their addresses, an operator first adds the address to the settings of all nodes. */
+    private boolean mayChange(final int nodeId, final SteppedNode leading) {
+        final AddressSettings addresses = cluster.settings().addresses();
+        return addresses == null
+                ? cluster.machines().stream().allMatch(machine -> machine.knows(nodeId))
+                : nodeId != addresses.anchorId() && leading.addressOf(nodeId) != null;
     }
 
     /** A removed node may be switched off at once, even if it is the leader that reports the removal. */

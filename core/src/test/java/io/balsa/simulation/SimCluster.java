@@ -51,6 +51,18 @@ final class SimCluster {
             final int readers,
             final SimLoad load,
             final RunTrace trace) {
+        this(seed, nodeCount, writers, readers, load, false, trace);
+    }
+
+    /** @param needsTcp whether the nodes must use the real transport; otherwise the seed decides */
+    SimCluster(
+            final long seed,
+            final int nodeCount,
+            final int writers,
+            final int readers,
+            final SimLoad load,
+            final boolean needsTcp,
+            final RunTrace trace) {
         this.seed = seed;
         this.trace = trace;
         settings = new SimSettings(nodeCount, load, random("settings", 0));
@@ -65,7 +77,7 @@ final class SimCluster {
                 weather,
                 new MessageReader(scheduler, checkers, moments, new SnapshotWatch(nodeCount, moments, effects), trace),
                 effects,
-                seed % TCP_EVERY == 0 ? clientNetwork : null,
+                needsTcp || seed % TCP_EVERY == 0 ? clientNetwork : null,
                 nodeCount,
                 load.queueBytes());
         operator = new SimOperator(scheduler, clientNetwork, settings);
@@ -131,6 +143,16 @@ final class SimCluster {
             settings.hideOthers();
         }
         machines.forEach(SimMachine::configure);
+    }
+
+    /** Starts the cluster with only some of the nodes, whose settings do not name the others. Those are switched off until they join. */
+    void announceAddresses() {
+        final SimRandom random = random("founders", 0);
+        final int founders = (int) random.between(1, machines.size());
+        settings.foundWith(founders);
+        settings.announceAddresses(1 + random.below(founders));
+        machines.forEach(SimMachine::configure);
+        machines.subList(founders, machines.size()).forEach(SimMachine::retire);
     }
 
     /** Makes the nodes also run the state machine of a service. */

@@ -105,6 +105,7 @@ final class SimSettings {
     private @Nullable ServiceMachines service;
     private int founders;
     private boolean areOthersUnknown;
+    private @Nullable AddressSettings addresses;
     private boolean areLogsShort;
     private boolean areDisksSmall;
 
@@ -261,6 +262,17 @@ final class SimSettings {
         founders = count;
     }
 
+    /** From now on, nodes join and move without new settings for the others. Call this after {@link #foundWith}. */
+    void announceAddresses(final int anchorId) {
+        addresses = new AddressSettings(nodeId -> members[nodeId - 1], founders, anchorId);
+    }
+
+    /** Returns the addresses in the settings of each node; null if no node announces its address. */
+    @Nullable
+    AddressSettings addresses() {
+        return addresses;
+    }
+
     /** The other nodes are not in the settings yet, except that each knows its own address. */
     void hideOthers() {
         areOthersUnknown = founders < nodeCount;
@@ -399,10 +411,13 @@ final class SimSettings {
     NodeConfig configOf(final int nodeId, final SimRandom random, final boolean isResponseLimitKept) {
         final SizeLimits limits = SizeLimits.draw(load, random, !isOld || isResponseLimitKept);
         segmentBytes = Math.max(segmentBytes, limits.segmentBytes());
-        return limits.set(NodeConfig.builder())
+        final NodeConfig.Builder config = NodeConfig.builder().members(membersKnownTo(nodeId));
+        if (addresses != null) {
+            addresses.apply(nodeId, config);
+        }
+        return limits.set(config)
                 .clusterId(CLUSTER_ID)
                 .nodeId(nodeId)
-                .members(membersKnownTo(nodeId))
                 .firstMembers(IntStream.rangeClosed(1, founders).toArray())
                 .dataDirectory(directoryOf(nodeId))
                 .threadingMode(ThreadingMode.INVOKER)

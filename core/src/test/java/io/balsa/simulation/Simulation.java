@@ -43,7 +43,13 @@ final class Simulation {
         isUpgrade = plan.isUpgrade();
         final SimLoad load = SimLoad.draw(SimRandom.of(seed, "load", 0), plan.isHeavy());
         cluster = new SimCluster(
-                seed, nodeCount, SimLoad.WRITERS - plan.callers(), plan.readers() + plan.callers(), load, trace);
+                seed,
+                nodeCount,
+                SimLoad.WRITERS - plan.callers(),
+                plan.readers() + plan.callers(),
+                load,
+                plan.movesNodes(),
+                trace);
         cluster.addCallers(plan.callers());
         if (plan.isQuiet()) {
             cluster.drawSlowness();
@@ -68,6 +74,9 @@ final class Simulation {
         }
         if (plan.beginsSmall()) {
             cluster.beginSmall();
+        }
+        if (plan.movesNodes()) {
+            cluster.announceAddresses();
         }
         injector = new FaultInjector(cluster);
         injector.plan(faults);
@@ -123,7 +132,10 @@ final class Simulation {
                 cluster.actingLeader().check();
             }
             injector.calm();
-            if (fillsDisks && cluster.random("rejected snapshots", 0).happens(REJECTED)) {
+            final AddressSettings addresses = cluster.settings().addresses();
+            if (addresses != null) {
+                new AddressChecker(cluster, addresses).awaitAddresses();
+            } else if (fillsDisks && cluster.random("rejected snapshots", 0).happens(REJECTED)) {
                 new RejectedSnapshotChecker(cluster).run();
             } else if (fillsDisks) {
                 new FullDisksChecker(cluster, memory).run();
@@ -139,6 +151,10 @@ final class Simulation {
             final LivenessChecker liveness = new LivenessChecker(cluster);
             liveness.run();
             memory.check();
+            if (addresses != null) {
+                new AddressChecker(cluster, addresses).checkDisks();
+                liveness.agree();
+            }
             new RestartChecker(cluster, liveness).run();
             cluster.actingLeader().check();
             LinearizabilityChecker.check(cluster.history().operations());

@@ -21,6 +21,7 @@
  *   SimGuest             violates the protocol: reads nothing, or sends an incomplete or too long frame
  *   SimOperator          requests snapshots
  *   OperatorRequests     requests membership changes and leadership transfers, and checks the results
+ *   AddressOperator      lets nodes join and move; AddressSettings has the addresses in the settings of each node
  *
  *   the faults
  *   FaultPlan            how often each fault happens; the faults are drawn before the run starts
@@ -42,6 +43,7 @@
  *   FullDisksChecker     in plan full, after the faults: some disks stay full, and the cluster rejects writes but continues otherwise
  *   RejectedSnapshotChecker  in a fifth of these runs instead: a node cannot install any snapshot, and the others do not keep their logs for it
  *   ActingLeaderChecker  in plan listeners: at most one node is told that it is leader
+ *   AddressChecker       in plan move: all members know the current addresses, also after a power cut
  *   LivenessChecker      in the calm: all nodes must work and agree within a time limit, also with a new client
  *   NothingWrongChecker  in the calm: no election, lost connection or unknown result without a cause
  *   CalmOperator         in the calm: an operator can change the leader and the members
@@ -63,6 +65,8 @@
  *   <li>In plan {@code listeners}, the nodes have leadership listeners and use leases. All have the same election timeout.
  *   <li>In plan {@code join}, only some of the nodes form the first cluster, and the others are added. Some first members lose their disk, and
  *       start before the others.
+ *   <li>In plan {@code move}, nodes join and move without new settings for the others: also with an empty disk, all at once, and while others
+ *       are down. All its runs use the real transport. Plan {@code any} takes no parts of it.
  *   <li>Plan {@code upgrade} mixes two releases. All nodes start with the first version of the peer protocol, restart one after another
  *       with the newest one, and some return to the first. If the state machines use timers and events, these begin with the upgrade.
  *   <li>In plan {@code beyond}, majorities lose their disks, and the clients continue with the next cluster.

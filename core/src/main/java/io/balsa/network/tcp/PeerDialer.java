@@ -142,6 +142,12 @@ final class PeerDialer implements Consumer<SelectionKey> {
             case RESOLVING:
                 return resolve(nowNs);
             case CONNECTING, GREETING:
+                if (isIntroducing && link.isConnected()) {
+                    // The peer has connected meanwhile, so a late failure must not be reported.
+                    shutDown();
+                    phase = Phase.PAUSED;
+                    return 1;
+                }
                 if (nowNs - startedAtNs < limitNs) {
                     return 0;
                 }
