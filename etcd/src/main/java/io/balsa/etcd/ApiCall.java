@@ -18,6 +18,15 @@ interface ApiCall<A> {
     /** Returns whether the client wants the call to end if this node knows no leader. */
     boolean needsLeader();
 
+    /** Declares that a unary call changes nothing. If memory is short, an error may then replace its answer. */
+    default void markReadOnly() {}
+
+    /**
+     * Declares that a unary call may wait for any time, and does not keep its request in memory meanwhile. It then ends at the deadline of its
+     * client. Only the handler may call this, before it returns.
+     */
+    default void expectLongWait() {}
+
     /** Sends an answer. Ignored after the end of the call. */
     void send(A answer);
 

@@ -97,6 +97,7 @@ record ApiMethod<Q extends Record, A extends Record>(
         @Override
         public void onLastRequest() {
             final Q complete = request;
+            request = null;
             if (complete == null) {
                 call.end(Status.INTERNAL.withDescription("the call has no request"));
                 return;
@@ -119,6 +120,7 @@ record ApiMethod<Q extends Record, A extends Record>(
         }
 
         private void finish(final @Nullable A answer, final @Nullable Throwable failure) {
+            pending = null;
             if (answer == null) {
                 call.end(failure == null ? Status.INTERNAL : EtcdError.statusOf(failure));
             } else {

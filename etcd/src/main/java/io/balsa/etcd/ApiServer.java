@@ -33,12 +33,13 @@ final class ApiServer implements AutoCloseable {
     /** etcd, too, accepts this many bytes more than its limit for a request, and then decides about the request itself. */
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
-    /** Requests may use this part of the heap, and answers another one. The gateway copies a request twice on its way to the store. */
+    /** Requests, answers of streams and unary answers may each use this part of the heap. The gateway copies a request twice on its way to the store. */
     private static final int HEAP_PARTS = 6;
 
     private static final int CLOSE_TIMEOUT_S = 5;
 
     private final EventLoopGroup workers;
+    private final GrpcServer grpc;
     private final int port;
 
     /**
@@ -60,7 +61,7 @@ final class ApiServer implements AutoCloseable {
         final int maxMessageBytes = settings.maxRequestBytes() + OVERHEAD_BYTES;
         final long roomBytes =
                 Math.max(2L * maxMessageBytes, Runtime.getRuntime().maxMemory() / HEAP_PARTS);
-        final GrpcServer grpc = new GrpcServer(maxMessageBytes, roomBytes, new GrpcCalls(methods)::start);
+        grpc = new GrpcServer(maxMessageBytes, roomBytes, new GrpcCalls(methods)::start);
         final Map<String, ApiMethod<?, ?>> methodsByPath = HttpCalls.byPath(methods);
         final Supplier<HttpDetector> detectors = () -> new HttpDetector(grpc::serve, channel -> channel.pipeline()
                 .addLast(
@@ -91,6 +92,7 @@ final class ApiServer implements AutoCloseable {
     /** Closes the port and all connections. */
     @Override
     public void close() {
+        grpc.stop();
         workers.shutdownGracefully(0, CLOSE_TIMEOUT_S, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 

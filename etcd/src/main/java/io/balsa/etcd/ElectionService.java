@@ -45,7 +45,7 @@ final class ElectionService {
                         PATH + "campaign",
                         CampaignRequest.class,
                         CampaignResponse.class,
-                        (call, request) -> campaign(locks(call), request)),
+                        this::campaign),
                 ApiMethod.unary(
                         NAME + "Proclaim",
                         PATH + "proclaim",
@@ -53,11 +53,7 @@ final class ElectionService {
                         ProclaimResponse.class,
                         (call, request) -> proclaim(locks(call), request)),
                 ApiMethod.unary(
-                        NAME + "Leader",
-                        PATH + "leader",
-                        LeaderRequest.class,
-                        LeaderResponse.class,
-                        (call, request) -> leader(locks(call), request)),
+                        NAME + "Leader", PATH + "leader", LeaderRequest.class, LeaderResponse.class, this::leader),
                 ApiMethod.streaming(
                         NAME + "Observe",
                         MethodDescriptor.MethodType.SERVER_STREAMING,
@@ -77,12 +73,14 @@ final class ElectionService {
         return new Locks(access.as(call.token()), hub);
     }
 
-    private CompletableFuture<CampaignResponse> campaign(final Locks locks, final CampaignRequest request) {
+    private CompletableFuture<CampaignResponse> campaign(final ApiCall<?> call, final CampaignRequest request) {
+        call.expectLongWait();
+        // The value must not stay in memory while the candidate waits.
+        final byte[] name = request.name();
         return ApiMethod.cancelling(
-                locks.acquire(request.name(), request.lease(), request.value()),
+                locks(call).acquire(name, request.lease(), request.value()),
                 own -> new CampaignResponse(
-                        headers.at(store.revision()),
-                        new LeaderKey(request.name(), own.key(), own.token(), own.leaseId())));
+                        headers.at(store.revision()), new LeaderKey(name, own.key(), own.token(), own.leaseId())));
     }
 
     private CompletableFuture<ProclaimResponse> proclaim(final Locks locks, final ProclaimRequest request) {
@@ -94,8 +92,9 @@ final class ElectionService {
         });
     }
 
-    private CompletionStage<LeaderResponse> leader(final Locks locks, final LeaderRequest request) {
-        return locks.holder(request.name()).thenApply(first -> {
+    private CompletionStage<LeaderResponse> leader(final ApiCall<?> call, final LeaderRequest request) {
+        call.markReadOnly();
+        return locks(call).holder(request.name()).thenApply(first -> {
             if (first.records().isEmpty()) {
                 throw unknown("election: no leader");
             }

@@ -40,6 +40,7 @@ final class GrpcCalls {
         private final ApiMethod<Q, A> method;
         private final ApiCall.Listener<Q> listener;
         private boolean hasRequest;
+        private boolean isReadOnly;
 
         /** The only answer. It is sent together with the end of the call. */
         private byte @Nullable [] answer;
@@ -47,6 +48,9 @@ final class GrpcCalls {
         GrpcCall(final GrpcStream stream, final ApiMethod<Q, A> method) {
             this.stream = stream;
             this.method = method;
+            if (method.kind() != MethodDescriptor.MethodType.UNARY) {
+                stream.expectLongWait();
+            }
             listener = method.handler().apply(this);
         }
 
@@ -96,6 +100,16 @@ final class GrpcCalls {
         }
 
         @Override
+        public void markReadOnly() {
+            isReadOnly = true;
+        }
+
+        @Override
+        public void expectLongWait() {
+            stream.expectLongWait();
+        }
+
+        @Override
         public void send(final A message) {
             final byte[] bytes = BinaryWriter.toBytes(method.answerType(), message);
             if (method.kind() == MethodDescriptor.MethodType.UNARY) {
@@ -107,7 +121,13 @@ final class GrpcCalls {
 
         @Override
         public void end(final Status status) {
-            stream.end(answer, status);
+            final byte[] only = answer;
+            answer = null;
+            if (only != null && isReadOnly && !stream.hasRoomForUnary(only.length)) {
+                stream.end(null, EtcdError.TOO_MANY_REQUESTS.status());
+            } else {
+                stream.end(only, status);
+            }
         }
 
         @Override

@@ -41,11 +41,10 @@ final class KvService {
     List<ApiMethod<?, ?>> methods() {
         return List.of(
                 ApiMethod.unary(
-                        NAME + "Range",
-                        "/v3/kv/range",
-                        RangeRequest.class,
-                        RangeResponse.class,
-                        (call, request) -> range(store.as(call.token()), request, MOST_ATTEMPTS)),
+                        NAME + "Range", "/v3/kv/range", RangeRequest.class, RangeResponse.class, (call, request) -> {
+                            call.markReadOnly();
+                            return range(store.as(call.token()), request, MOST_ATTEMPTS);
+                        }),
                 ApiMethod.unary(
                         NAME + "Put",
                         "/v3/kv/put",
@@ -58,12 +57,7 @@ final class KvService {
                         DeleteRangeRequest.class,
                         DeleteRangeResponse.class,
                         (call, request) -> delete(store.as(call.token()), request)),
-                ApiMethod.unary(
-                        NAME + "Txn",
-                        "/v3/kv/txn",
-                        TxnRequest.class,
-                        TxnResponse.class,
-                        (call, request) -> transaction(store.as(call.token()), request)),
+                ApiMethod.unary(NAME + "Txn", "/v3/kv/txn", TxnRequest.class, TxnResponse.class, this::transaction),
                 ApiMethod.unary(
                         NAME + "Compact",
                         "/v3/kv/compaction",
@@ -114,10 +108,15 @@ final class KvService {
         });
     }
 
-    private CompletableFuture<TxnResponse> transaction(final StoreAccess access, final TxnRequest request) {
+    private CompletableFuture<TxnResponse> transaction(final ApiCall<?> call, final TxnRequest request) {
+        final StoreAccess access = store.as(call.token());
         TxnChecks.check(request, maxOperations);
         final KvTxn transaction = Translation.transaction(request);
-        final CompletableFuture<byte[]> responses = Translation.onlyReads(request)
+        final boolean onlyReads = Translation.onlyReads(request);
+        if (onlyReads) {
+            call.markReadOnly();
+        }
+        final CompletableFuture<byte[]> responses = onlyReads
                 ? access.query(transaction.toQuery(), ReadMode.LINEARIZABLE)
                 : access.command(transaction.toCommand());
         return responses.thenCompose(response -> {

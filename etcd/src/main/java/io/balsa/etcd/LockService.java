@@ -32,12 +32,7 @@ final class LockService {
 
     List<ApiMethod<?, ?>> methods() {
         return List.of(
-                ApiMethod.unary(
-                        NAME + "Lock",
-                        PATH + "lock",
-                        LockRequest.class,
-                        LockResponse.class,
-                        (call, request) -> lock(access.as(call.token()), request)),
+                ApiMethod.unary(NAME + "Lock", PATH + "lock", LockRequest.class, LockResponse.class, this::lock),
                 ApiMethod.unary(
                         NAME + "Unlock",
                         PATH + "unlock",
@@ -46,9 +41,10 @@ final class LockService {
                         (call, request) -> unlock(access.as(call.token()), request)));
     }
 
-    private CompletableFuture<LockResponse> lock(final StoreAccess user, final LockRequest request) {
+    private CompletableFuture<LockResponse> lock(final ApiCall<?> call, final LockRequest request) {
+        call.expectLongWait();
         return ApiMethod.cancelling(
-                new Locks(user, hub).acquire(request.name(), request.lease(), new byte[0]),
+                new Locks(access.as(call.token()), hub).acquire(request.name(), request.lease(), new byte[0]),
                 own -> new LockResponse(headers.at(store.revision()), own.key()));
     }
 

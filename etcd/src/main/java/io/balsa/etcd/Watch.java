@@ -75,18 +75,20 @@ final class Watch implements KvWatcher {
     public boolean onChanges(final List<KvChange> changes, final long revision) {
         final List<Event> events = new ArrayList<>(changes.size());
         long bytes = 0;
+        long lastRevision = 0;
         for (final KvChange change : changes) {
             if (!request.filters().contains(change.isDelete() ? FilterType.NODELETE : FilterType.NOPUT)) {
                 final Event event = event(change, changes);
                 events.add(event);
                 bytes += length(event);
+                lastRevision = change.revision();
             }
         }
         if (events.isEmpty()) {
             return true;
         }
         isIdle = false;
-        return stream.send(this, responses(events, revision), bytes);
+        return stream.send(this, responses(events, revision), lastRevision, bytes);
     }
 
     @Override

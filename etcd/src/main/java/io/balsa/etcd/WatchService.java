@@ -67,12 +67,13 @@ final class WatchService {
         return stream;
     }
 
-    /** Called once a second. Sends the notices about the progress of watches, and ends streams that need a leader. */
+    /** Called once a second. Sends the notices and deferred answers about the progress of watches, and ends streams that need a leader. */
     void tick() {
         seconds++;
         if (node.status().leaderId() != 0) {
             leaderSeenS = seconds;
         }
+        streams.forEach(WatchStream::answerProgress);
         if (seconds % settings.progressIntervalS() == 0) {
             streams.forEach(WatchStream::notifyProgress);
         }

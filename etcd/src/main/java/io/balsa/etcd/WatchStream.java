@@ -37,6 +37,10 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     private final Map<Long, Watch> watches = new HashMap<>();
     private long nextId;
     private boolean hasEnded;
+    /** Highest revision of an event that was sent. */
+    private long sentRevision;
+
+    private boolean isProgressRequested;
     /** Completes when all earlier requests are executed. */
     private CompletionStage<?> last = CompletableFuture.completedFuture(null);
 
@@ -82,7 +86,8 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         if (request.cancelRequest() != null) {
             cancel(request.cancelRequest().watchId());
         } else if (request.progressRequest() != null) {
-            send(NO_WATCH, progress());
+            isProgressRequested = true;
+            answerProgress();
         }
     }
 
@@ -161,6 +166,20 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         }
     }
 
+    /**
+     * Answers a request for the progress, unless a watch is behind an event that another one has sent. The client restarts all its watches at
+     * the revision of the answer, and would get that event twice.
+     */
+    synchronized void answerProgress() {
+        if (isProgressRequested) {
+            final long progress = progress();
+            if (progress >= sentRevision) {
+                isProgressRequested = false;
+                send(NO_WATCH, progress);
+            }
+        }
+    }
+
     /** Returns a revision up to which all watches have sent their changes. */
     private long progress() {
         return watches.values().stream().mapToLong(Watch::revision).min().orElseGet(revision);
@@ -175,16 +194,19 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     /**
      * Sends changes of a watch.
      *
+     * @param lastRevision revision of the last event
      * @param bytes length of their keys and values
      * @return false if the client does not read fast enough
      */
-    synchronized boolean send(final Watch watch, final List<WatchResponse> responses, final long bytes) {
+    synchronized boolean send(
+            final Watch watch, final List<WatchResponse> responses, final long lastRevision, final long bytes) {
         if (watches.get(watch.id()) != watch) {
             return true;
         }
         if (!call.isReady(bytes)) {
             return false;
         }
+        sentRevision = Math.max(sentRevision, lastRevision);
         responses.forEach(call::send);
         return true;
     }

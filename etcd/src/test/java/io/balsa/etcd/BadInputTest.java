@@ -89,6 +89,26 @@ final class BadInputTest {
     }
 
     @Test
+    void shouldIgnoreTheResetOfACallThatHasNotStarted() throws Exception {
+        try (RawClient client = new RawClient(node.port(), WINDOW)) {
+            client.send(RST_STREAM, 0, 1, number(8));
+
+            assertThat(client.call(3, "KV/Range", READ)).isEqualTo("0");
+        }
+    }
+
+    @Test
+    void shouldEndOnlyTheCallWhenItsHeadersAreTooLong() throws Exception {
+        try (RawClient client = new RawClient(node.port(), WINDOW)) {
+            client.open(1, "KV/Range", "application/grpc", "token", "x".repeat(9000));
+            client.send(DATA, Http2Flags.END_STREAM, 1, READ);
+
+            assertThat(client.result()).startsWith("8 the headers are too long");
+            assertThat(client.call(3, "KV/Range", READ)).isEqualTo("0");
+        }
+    }
+
+    @Test
     void shouldSurviveRandomFrames() throws Exception {
         final Random random = new Random(1);
         for (int i = 0; i < 300; i++) {

@@ -15,6 +15,7 @@ import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.stub.StreamObserver;
 import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Flags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -130,6 +131,26 @@ final class ManyClientsTest {
         stalled.next(PING);
 
         put(SHARED, 1 << 20);
+    }
+
+    @Test
+    void shouldRejectLongReadsButNoWritesWhenAnswersAreNotRead() throws Exception {
+        put(SHARED, 1 << 20);
+        final byte[] read =
+                RawClient.framed(RangeRequest.newBuilder().setKey(SHARED).build());
+        final RawClient stalled = connect(0);
+        for (int id = 1; id < 600; id += 2) {
+            stalled.open(id, "KV/Range");
+            stalled.send(DATA, Http2Flags.END_STREAM, id, read);
+        }
+        for (int i = 0; i < 250; i++) {
+            assertThat(stalled.result()).isEqualTo("8 etcdserver: too many requests");
+        }
+
+        final PutRequest write =
+                PutRequest.newBuilder().setKey(SHARED).setPrevKv(true).build();
+        assertThat(writer.kv().put(write).getPrevKv().getValue().size()).isEqualTo(1 << 20);
+        assertThat(connect(1 << 16).call(1, "KV/Range", read)).isEqualTo("0");
     }
 
     private RawClient connect(final int windowBytes) throws IOException {

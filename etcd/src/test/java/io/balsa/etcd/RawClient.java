@@ -21,6 +21,9 @@ import java.nio.ByteBuffer;
 
 /** A client of HTTP/2 that sends the frames that a test gives it, and reads only when the test says so. */
 final class RawClient implements AutoCloseable {
+    /** The timeout of a test cannot interrupt a read. */
+    private static final int READ_TIMEOUT_MS = 60_000;
+
     private final Socket socket;
     private final DefaultHttp2HeadersEncoder encoder = new DefaultHttp2HeadersEncoder();
     private final DefaultHttp2HeadersDecoder decoder = new DefaultHttp2HeadersDecoder();
@@ -32,6 +35,7 @@ final class RawClient implements AutoCloseable {
     RawClient(final int port, final int windowBytes) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
+        socket.setSoTimeout(READ_TIMEOUT_MS);
         send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
         send(
                 Http2FrameTypes.SETTINGS,
@@ -66,18 +70,22 @@ final class RawClient implements AutoCloseable {
                 .array());
     }
 
-    /** Starts a call of a method such as {@code KV/Put}. */
+    /** Starts a call of a method such as {@code KV/Put}, or of a whole path. */
     void open(final int streamId, final String method) throws IOException, Http2Exception {
         open(streamId, method, "application/grpc");
     }
 
-    void open(final int streamId, final String method, final String type) throws IOException, Http2Exception {
+    void open(final int streamId, final String method, final String type, final String... namesAndValues)
+            throws IOException, Http2Exception {
         final Http2Headers headers = new DefaultHttp2Headers()
                 .method("POST")
                 .scheme("http")
                 .authority("localhost")
-                .path("/etcdserverpb." + method)
+                .path(method.startsWith("/") ? method : "/etcdserverpb." + method)
                 .add("content-type", type);
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            headers.add(namesAndValues[i], namesAndValues[i + 1]);
+        }
         final ByteBuf block = Unpooled.buffer();
         encoder.encodeHeaders(streamId, headers, block);
         send(Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, streamId, ByteBufUtil.getBytes(block));

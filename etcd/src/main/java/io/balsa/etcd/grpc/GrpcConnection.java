@@ -1,5 +1,6 @@
 package io.balsa.etcd.grpc;
 
+import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -19,7 +20,10 @@ import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +40,12 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private static final int MAX_STREAMS = 1 << 15;
     private static final int MAX_HEADER_BYTES = 8 << 10;
 
+    /** Longer headers end the connection. Shorter ones are decoded even if their call is rejected, because later ones may refer to them. */
+    private static final int MAX_DECODED_HEADER_BYTES = 128 << 10;
+
+    /** Each header field counts this much besides its name and value (RFC 9113, section 6.5.2). */
+    private static final int FIELD_OVERHEAD_BYTES = 32;
+
     /** Only frames without answers get beyond the limit of the channel. A client that asks for so many and reads none is disconnected. */
     private static final int MAX_UNREAD_BYTES = 4 << 20;
 
@@ -44,13 +54,13 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private final GrpcServer server;
     private final Channel channel;
     private final DefaultHttp2FrameReader reader =
-            new DefaultHttp2FrameReader(new DefaultHttp2HeadersDecoder(false, MAX_HEADER_BYTES));
+            new DefaultHttp2FrameReader(new DefaultHttp2HeadersDecoder(false, MAX_DECODED_HEADER_BYTES));
     private final Frames listener = new Frames();
     private final IntObjectMap<GrpcStream> streams = new IntObjectHashMap<>();
     private int lastStreamId;
     private int receivedBytes;
     private volatile int initialWindowBytes = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
-    private boolean hasFailed;
+    private boolean hasEnded;
 
     GrpcConnection(final GrpcServer server, final Channel channel) {
         this.server = server;
@@ -62,10 +72,29 @@ final class GrpcConnection extends ByteToMessageDecoder {
     /** Runs a task on the thread of the connection, after the earlier ones. */
     void execute(final Runnable task) {
         try {
-            channel.eventLoop().execute(task);
+            channel.eventLoop().execute(() -> run(task));
         } catch (final RejectedExecutionException e) {
             LOGGER.log(System.Logger.Level.DEBUG, "an answer is discarded, because the server has stopped");
         }
+    }
+
+    /** Runs a task on the thread of the connection, after a delay. */
+    Future<?> schedule(final Runnable task, final long delayNs) {
+        return channel.eventLoop().schedule(() -> run(task), delayNs, TimeUnit.NANOSECONDS);
+    }
+
+    private void run(final Runnable task) {
+        try {
+            task.run();
+        } catch (final RuntimeException | Error e) {
+            abort(channel, e);
+        }
+    }
+
+    /** Closes a connection whose task has failed. Otherwise, a call could stand still, or continue after a lost answer. */
+    static void abort(final Channel channel, final Throwable cause) {
+        final var unused = channel.close();
+        LOGGER.log(System.Logger.Level.WARNING, "a connection fails", cause);
     }
 
     /** Returns how many bytes the client accepts on a new stream. */
@@ -94,7 +123,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
     @Override
     protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out) {
-        if (hasFailed) {
+        if (hasEnded) {
             in.skipBytes(in.readableBytes());
             return;
         }
@@ -102,11 +131,11 @@ final class GrpcConnection extends ByteToMessageDecoder {
             reader.readFrame(context, in, listener);
             frames.flush();
             if (channel.bytesBeforeWritable() > MAX_UNREAD_BYTES) {
-                fail(Http2Error.ENHANCE_YOUR_CALM);
+                end(Http2Error.ENHANCE_YOUR_CALM);
             }
         } catch (final Http2Exception e) {
             LOGGER.log(System.Logger.Level.DEBUG, "a client breaks the protocol", e);
-            fail(e.error());
+            end(e.error());
         }
     }
 
@@ -122,29 +151,37 @@ final class GrpcConnection extends ByteToMessageDecoder {
         if (event == GrpcServer.SWEEP) {
             List.copyOf(streams.values()).forEach(GrpcStream::sweep);
             frames.flush();
+        } else if (event == GrpcServer.STOP) {
+            end(Http2Error.NO_ERROR);
         }
     }
 
     @Override
     public void channelInactive(final ChannelHandlerContext context) {
         List.copyOf(streams.values()).forEach(GrpcStream::cancel);
-        hasFailed = true;
+        hasEnded = true;
         reader.close();
         frames.flush();
     }
 
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause) {
-        final boolean isUsual = cause instanceof IOException;
-        LOGGER.log(isUsual ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING, "a connection fails", cause);
-        fail(Http2Error.INTERNAL_ERROR);
+        try {
+            end(Http2Error.INTERNAL_ERROR);
+        } finally {
+            final boolean isUsual = cause instanceof IOException;
+            LOGGER.log(isUsual ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING, "a connection fails", cause);
+        }
     }
 
-    private void fail(final Http2Error error) {
-        hasFailed = true;
-        frames.goAway(lastStreamId, error);
-        frames.flush();
-        final var unused = channel.close();
+    private void end(final Http2Error error) {
+        hasEnded = true;
+        try {
+            frames.goAway(lastStreamId, error);
+            frames.flush();
+        } finally {
+            final var unused = channel.close();
+        }
     }
 
     /** Returns a stream, or null if it has ended. Frames for it may have been on their way then. */
@@ -160,6 +197,9 @@ final class GrpcConnection extends ByteToMessageDecoder {
         final CharSequence type = headers.get(HttpHeaderNames.CONTENT_TYPE);
         if (type == null || !AsciiString.regionMatchesAscii(type, true, 0, GRPC, 0, GRPC.length())) {
             frames.notGrpc(id);
+        } else if (length(headers) > MAX_HEADER_BYTES) {
+            final String text = "the headers are too long: bytes=" + length(headers) + ", limit=" + MAX_HEADER_BYTES;
+            frames.end(id, false, Status.RESOURCE_EXHAUSTED.withDescription(text));
         } else if (streams.size() >= MAX_STREAMS) {
             frames.reset(id, Http2Error.REFUSED_STREAM);
         } else {
@@ -167,6 +207,14 @@ final class GrpcConnection extends ByteToMessageDecoder {
             streams.put(id, stream);
             stream.start();
         }
+    }
+
+    private static int length(final Http2Headers headers) {
+        int bytes = 0;
+        for (final Map.Entry<CharSequence, CharSequence> field : headers) {
+            bytes += field.getKey().length() + field.getValue().length() + FIELD_OVERHEAD_BYTES;
+        }
+        return bytes;
     }
 
     /** Receives the frames of the client. */
@@ -224,9 +272,9 @@ final class GrpcConnection extends ByteToMessageDecoder {
         }
 
         @Override
-        public void onRstStreamRead(final ChannelHandlerContext context, final int id, final long error)
-                throws Http2Exception {
-            final GrpcStream stream = stream(id);
+        public void onRstStreamRead(final ChannelHandlerContext context, final int id, final long error) {
+            // Some clients reset a stream that they have not opened, if its call is cancelled early.
+            final GrpcStream stream = streams.get(id);
             if (stream != null) {
                 stream.cancel();
             }

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -16,12 +17,20 @@ import java.util.function.Function;
  * <p>Threading: any thread.
  */
 public final class GrpcServer {
-    /** Event for all connections. */
+    /** Events for all connections. */
     static final Object SWEEP = new Object();
+
+    static final Object STOP = new Object();
+
+    private static final int STOP_TIMEOUT_S = 1;
 
     final int maxMessageBytes;
     final MessageRoom requests;
     final MessageRoom answers;
+
+    /** Unary answers cannot wait for room. In a common room, they could take all of it from the streams. */
+    final MessageRoom unaryAnswers;
+
     final Function<GrpcStream, GrpcStream.Listener> calls;
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
@@ -29,7 +38,7 @@ public final class GrpcServer {
      * Creates a server without connections.
      *
      * @param maxMessageBytes maximum length of a request
-     * @param roomBytes memory for requests, and as much again for answers that clients have not read
+     * @param roomBytes memory for requests, and as much again for unread answers of streams, and for those of unary calls
      * @param calls starts a call, on the thread of its connection. To reject the call, it throws an exception with a status
      */
     public GrpcServer(
@@ -37,6 +46,7 @@ public final class GrpcServer {
         this.maxMessageBytes = maxMessageBytes;
         requests = new MessageRoom(roomBytes);
         answers = new MessageRoom(roomBytes);
+        unaryAnswers = new MessageRoom(roomBytes);
         this.calls = calls;
     }
 
@@ -49,8 +59,14 @@ public final class GrpcServer {
     /** If memory is scarce, ends the calls that hold some and have not moved for five sweeps. Call it about once a second. */
     public void sweep() {
         // Streams that found no room wait for this event, too.
-        if (answers.takeWasFull() || answers.isScarce() || requests.isScarce()) {
+        if (answers.takeWasFull() || answers.isScarce() || unaryAnswers.isScarce() || requests.isScarce()) {
             channels.forEach(channel -> channel.pipeline().fireUserEventTriggered(SWEEP));
         }
+    }
+
+    /** Closes all connections. Each client is told which of its calls have arrived, so that it can repeat the others on another node. */
+    public void stop() {
+        channels.forEach(channel -> channel.pipeline().fireUserEventTriggered(STOP));
+        channels.newCloseFuture().awaitUninterruptibly(STOP_TIMEOUT_S, TimeUnit.SECONDS);
     }
 }

@@ -7,20 +7,25 @@ import io.netty.handler.codec.http2.Http2Headers;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One call of gRPC.
  *
- * <p>Threading: any thread may call the public methods. Answers keep the order of these calls. Everything else runs on the thread of the
+ * <p>Threading: any thread may call the public methods, except {@link #expectLongWait}. Answers keep the order of these calls. Everything else runs on the thread of the
  * connection. Ownership: the stream keeps the bytes of an answer.
  */
 public final class GrpcStream {
     /** A stream with fewer unsent bytes is ready for the next answer. */
     private static final int READY_BYTES = 64 << 10;
 
+    /** A unary answer up to this length always has room. */
+    private static final int SHORT_ANSWER_BYTES = 4 << 10;
+
     private static final int MOST_STILL_SWEEPS = 5;
+    private static final System.Logger LOGGER = System.getLogger(GrpcServer.class.getName());
 
     private static final Listener NO_LISTENER = new Listener() {
         @Override
@@ -67,6 +72,9 @@ public final class GrpcStream {
     private final Queue<ByteBuffer> answers = new ArrayDeque<>(2);
     private long queuedBytes;
 
+    /** Counts the answers. It changes only before the first answer goes to the thread of the connection. */
+    private MessageRoom room;
+
     /** Also counts the answers that are on their way to the thread of the connection. */
     private final AtomicLong unsentBytes = new AtomicLong();
 
@@ -78,6 +86,8 @@ public final class GrpcStream {
     /** Sweeps that have found the stream in the way since it last moved. */
     private int stillSweeps;
 
+    private boolean isLongWaitExpected;
+    private @Nullable Future<?> deadline;
     private @Nullable Status result;
     private boolean isClosed;
     private volatile boolean isCancelled;
@@ -89,6 +99,7 @@ public final class GrpcStream {
         this.connection = connection;
         this.server = server;
         requests = new MessageAssembler(server);
+        room = server.answers;
     }
 
     /** Returns the header fields of the request. The caller must not change them. */
@@ -102,17 +113,41 @@ public final class GrpcStream {
         connection.execute(() -> queue(answer));
     }
 
-    /** Ends the call after its answers. Ignored after the end of the call. */
-    public void end(final byte @Nullable [] lastAnswer, final Status status) {
-        if (lastAnswer != null) {
-            count(MessageAssembler.PREFIX_LENGTH + lastAnswer.length);
+    /**
+     * Ends the call after its answers. Ignored after the end of the call.
+     *
+     * @param unaryAnswer the only answer of a call that does not use {@link #send}, or null
+     */
+    public void end(final byte @Nullable [] unaryAnswer, final Status status) {
+        if (unaryAnswer != null) {
+            room = server.unaryAnswers;
+            count(MessageAssembler.PREFIX_LENGTH + unaryAnswer.length);
         }
         connection.execute(() -> {
-            if (lastAnswer != null) {
-                queue(lastAnswer);
+            if (unaryAnswer != null) {
+                queue(unaryAnswer);
             }
             finish(status);
         });
+    }
+
+    /** Returns whether there is memory for a unary answer of this length. {@link #end} accepts the answer in any case. */
+    public boolean hasRoomForUnary(final int bytes) {
+        return bytes <= SHORT_ANSWER_BYTES || !server.unaryAnswers.isReserveFull();
+    }
+
+    /**
+     * Declares that the call may last for any time, and does not keep a long request in memory. It then ends at the deadline of its client.
+     * Other calls end soon anyway, and save the cost of a timer. Call it at most once, on the thread of the connection.
+     *
+     * @throws io.grpc.StatusRuntimeException if the deadline is malformed
+     */
+    public void expectLongWait() {
+        isLongWaitExpected = true;
+        final CharSequence timeout = headers.get(GrpcTimeout.NAME);
+        if (timeout != null && !isClosed) {
+            deadline = connection.schedule(this::expire, GrpcTimeout.toNanos(timeout));
+        }
     }
 
     /** Returns whether the call has ended, but not by {@link #end}. */
@@ -226,13 +261,15 @@ public final class GrpcStream {
 
     /** See {@link GrpcServer#sweep}. A client of etcd starts a watch again after this error, at the revision that it has reached. */
     void sweep() {
-        final boolean isInTheWay = (queuedBytes > 0 && server.answers.isScarce())
-                || (requests.isWithinMessage() && server.requests.isScarce());
+        final boolean isInTheWay =
+                (queuedBytes > 0 && room.isScarce()) || (requests.isWithinMessage() && server.requests.isScarce());
         stillSweeps = isInTheWay ? stillSweeps + 1 : 0;
+        if (isLongWaitExpected) {
+            requests.age(MOST_STILL_SWEEPS);
+        }
         if (stillSweeps > MOST_STILL_SWEEPS) {
             reset(Http2Error.INTERNAL_ERROR);
         } else {
-
             // If the listener finds no room again, it asks for the next sweep.
             tellIfReady();
         }
@@ -264,12 +301,29 @@ public final class GrpcStream {
 
     private void finish(final Status status) {
         if (result == null && !isClosed) {
-            result = status;
+            result = described(status);
             requests.release();
             if (queuedBytes == 0) {
                 connection.scheduler.schedule();
             }
-            endIfSent(status);
+            endIfSent(result);
+        }
+    }
+
+    /** Logs an unexpected exception, and names it for the client. */
+    private Status described(final Status status) {
+        final Throwable cause = status.getCause();
+        if (cause == null || status.getDescription() != null) {
+            return status;
+        }
+        LOGGER.log(System.Logger.Level.WARNING, "a call fails: method=" + headers.path(), cause);
+        return status.withDescription("balsa: " + cause);
+    }
+
+    private void expire() {
+        if (result == null) {
+            finish(Status.DEADLINE_EXCEEDED.withDescription("context deadline exceeded"));
+            tellCancelled();
         }
     }
 
@@ -295,6 +349,9 @@ public final class GrpcStream {
 
     private void close() {
         isClosed = true;
+        if (deadline != null) {
+            deadline.cancel(false);
+        }
         requests.release();
         answers.clear();
         count(-queuedBytes);
@@ -323,7 +380,7 @@ public final class GrpcStream {
     private void count(final long bytes) {
         if (bytes != 0) {
             unsentBytes.addAndGet(bytes);
-            server.answers.add(bytes);
+            room.add(bytes);
         }
     }
 }

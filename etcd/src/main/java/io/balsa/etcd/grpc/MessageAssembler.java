@@ -23,9 +23,11 @@ final class MessageAssembler {
 
     /**
      * Memory that is counted for the latest request, if it did not come in one frame. It stays counted until the next one or the end of the
-     * call, because the node has it in memory until it answers.
+     * call, because the node has it in memory until it answers. For calls that wait, see {@link #age}.
      */
     private int countedBytes;
+
+    private int sweepsSinceComplete;
 
     MessageAssembler(final GrpcServer server) {
         this.server = server;
@@ -59,6 +61,7 @@ final class MessageAssembler {
             return null;
         }
         final byte[] whole = message;
+        sweepsSinceComplete = 0;
         forget();
         return whole;
     }
@@ -66,6 +69,13 @@ final class MessageAssembler {
     /** Returns whether a request has started but is not complete. */
     boolean isWithinMessage() {
         return prefixBytes > 0;
+    }
+
+    /** Stops counting a complete request after this number of calls. By then, the node has passed it on. */
+    void age(final int mostSweeps) {
+        if (!isWithinMessage() && ++sweepsSinceComplete > mostSweeps) {
+            count(0);
+        }
     }
 
     /** Gives all memory back. */

@@ -62,6 +62,14 @@ final class SendScheduler implements Runnable {
     @Override
     public void run() {
         isScheduled = false;
+        try {
+            send();
+        } catch (final RuntimeException | Error e) {
+            GrpcConnection.abort(channel, e);
+        }
+    }
+
+    private void send() {
         while (windowBytes > 0 && !waiting.isEmpty() && channel.isWritable()) {
             final GrpcStream stream = waiting.remove();
             stream.hasTurn = false;

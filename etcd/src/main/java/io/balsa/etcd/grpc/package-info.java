@@ -9,6 +9,7 @@
  *     SendScheduler    which stream may send next
  *   GrpcStream         one call
  *     MessageAssembler its requests, from frames
+ *     GrpcTimeout      its deadline
  * </pre>
  *
  * <p>A general library for gRPC needs several times the processor time for a request, and the JVM needs much longer to compile it.

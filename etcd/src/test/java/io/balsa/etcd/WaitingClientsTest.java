@@ -1,0 +1,124 @@
+package io.balsa.etcd;
+
+import static io.netty.handler.codec.http2.Http2FrameTypes.DATA;
+import static io.netty.handler.codec.http2.Http2FrameTypes.GO_AWAY;
+import static io.netty.handler.codec.http2.Http2FrameTypes.WINDOW_UPDATE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchProgressRequest;
+import io.etcd.jetcd.api.WatchRequest;
+import io.etcd.jetcd.api.WatchResponse;
+import io.etcd.jetcd.api.lock.LockRequest;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Flags;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clients that wait for a lock, for events, or for their next call. */
+final class WaitingClientsTest {
+    private static final ByteString KEY = ByteString.copyFromUtf8("key");
+    private static final int WINDOW = 1000;
+
+    private final ByteBuf received = Unpooled.buffer();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldNotReportProgressBelowAnEventThatWasSent() throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder);
+                ApiClient writer = new ApiClient(node.port());
+                RawClient client = new RawClient(node.port(), WINDOW)) {
+            client.open(1, "Watch/Watch");
+            for (int i = 0; i < 2; i++) {
+                send(
+                        client,
+                        WatchRequest.newBuilder()
+                                .setCreateRequest(
+                                        WatchCreateRequest.newBuilder().setKey(KEY)));
+                assertThat(next(client).getCreated()).isTrue();
+            }
+            // The event of one watch fills the stream, so that the other watch stays behind.
+            final long revision = writer.kv()
+                    .put(PutRequest.newBuilder()
+                            .setKey(KEY)
+                            .setValue(ByteString.copyFrom(new byte[100_000]))
+                            .build())
+                    .getHeader()
+                    .getRevision();
+            received.writeBytes(client.next(DATA).payload());
+
+            send(client, WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()));
+            client.send(
+                    WINDOW_UPDATE, 0, 0, ByteBuffer.allocate(4).putInt(1 << 20).array());
+            client.send(
+                    WINDOW_UPDATE, 0, 1, ByteBuffer.allocate(4).putInt(1 << 20).array());
+
+            assertThat(next(client).getEventsCount()).isOne();
+            assertThat(next(client).getEventsCount()).isOne();
+            assertThat(next(client).getHeader().getRevision()).isEqualTo(revision);
+        }
+    }
+
+    @Test
+    void shouldEndCallsAtTheirDeadlines() throws Exception {
+        // The name is the first field of the requests of all these methods.
+        final byte[] request =
+                RawClient.framed(LockRequest.newBuilder().setName(KEY).build());
+        try (GatewayNode node = GatewayNode.start(folder);
+                RawClient client = new RawClient(node.port(), WINDOW)) {
+            assertThat(client.call(1, "/v3lockpb.Lock/Lock", request)).isEqualTo("0");
+            int id = 1;
+            for (final String method : new String[] {
+                "/v3lockpb.Lock/Lock", "/v3electionpb.Election/Campaign", "/v3electionpb.Election/Observe"
+            }) {
+                id += 2;
+                client.open(id, method, "application/grpc", "grpc-timeout", "50m");
+                client.send(DATA, Http2Flags.END_STREAM, id, request);
+
+                assertThat(client.result()).isEqualTo("4 context deadline exceeded");
+            }
+            client.open(id + 2, "Watch/Watch", "application/grpc", "grpc-timeout", "-1S");
+            assertThat(client.result()).isEqualTo("13 malformed grpc-timeout: -1S");
+        }
+    }
+
+    @Test
+    void shouldTellClientsTheLastCallWhenTheNodeStops() throws Exception {
+        final RawClient client;
+        try (GatewayNode node = GatewayNode.start(folder)) {
+            client = new RawClient(node.port(), WINDOW);
+            client.call(
+                    7,
+                    "KV/Range",
+                    RawClient.framed(RangeRequest.newBuilder().setKey(KEY).build()));
+        }
+        try (client) {
+            final ByteBuffer fields = client.next(GO_AWAY).payload();
+            assertThat(fields.getInt()).isEqualTo(7);
+            assertThat(Http2Error.valueOf(fields.getInt())).isEqualTo(Http2Error.NO_ERROR);
+        }
+    }
+
+    private static void send(final RawClient client, final WatchRequest.Builder request) throws IOException {
+        client.send(DATA, 0, 1, RawClient.framed(request.build()));
+    }
+
+    private WatchResponse next(final RawClient client) throws IOException {
+        while (received.readableBytes() < 5
+                || received.readableBytes() < 5 + received.getInt(received.readerIndex() + 1)) {
+            received.writeBytes(client.next(DATA).payload());
+        }
+        return WatchResponse.parseFrom(
+                received.readSlice(received.skipBytes(1).readInt()).nioBuffer());
+    }
+}
