@@ -28,8 +28,9 @@ final class Follower {
 
     private long ackedIndex;
     private boolean ackOwed;
-    private boolean rejectionOwed;
-    private long rejectedPrevIndex;
+    /** The {@code prevIndex} of the request whose rejection is not sent yet, {@link #NONE} if there is none. */
+    private long rejectedPrevIndex = NONE;
+
     private long rejectionHintIndex;
     private long rejectionHintTerm;
     private long seenReadRound;
@@ -54,7 +55,7 @@ final class Follower {
         reportedCommitIndex = 0;
         ackedIndex = 0;
         ackOwed = false;
-        rejectionOwed = false;
+        rejectedPrevIndex = NONE;
         seenReadRound = 0;
         heartbeatReplyOwed = false;
         snapshotRequestOwed = wantedSnapshotIndex != NONE;
@@ -241,7 +242,7 @@ final class Follower {
     }
 
     private boolean drainRejection(final RaftOutput output) {
-        if (!rejectionOwed
+        if (rejectedPrevIndex == NONE
                 || !output.sendAppendReply(
                         state.leaderId(),
                         state.term(),
@@ -252,7 +253,7 @@ final class Follower {
                         seenReadRound)) {
             return false;
         }
-        rejectionOwed = false;
+        rejectedPrevIndex = NONE;
         return true;
     }
 
@@ -294,7 +295,6 @@ final class Follower {
 
     /** Stores a rejection with the highest index at which the logs may agree. So the leader can skip whole terms (paper, end of 5.3). */
     private void reject(final long prevIndex, final long prevTerm) {
-        rejectionOwed = true;
         rejectedPrevIndex = prevIndex;
         rejectionHintIndex = state.terms().highestIndexNotAbove(prevIndex, prevTerm);
         rejectionHintTerm = state.terms().termAt(rejectionHintIndex);

@@ -12,14 +12,16 @@ import io.balsa.disk.StorageFormat;
 import io.balsa.disk.StorageIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.agrona.collections.Int2IntHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the last log index that each other member has reported, as one {@link StoredRecord} per member, in any order.
  *
- * <p>Records are overwritten in place and never synced, so they delay no sync. They survive the end of the process. A power cut can lose
- * the changes that the kernel has not written yet, by default those of the last half minute; the earlier value then remains.
+ * <p>Records are overwritten in place without a sync, so they do not delay the syncs of the log. They survive the end of the process. A power
+ * cut can lose the changes that the kernel has not written yet, by default those of the last half minute; the earlier value then remains.
+ * Any earlier value is enough to notice an emptied disk, so the owner {@linkplain #sync syncs} the first one of each member.
  *
  * <p>A missing, damaged or unreadable record means that the index is unknown, until the member reports it again.
  *
@@ -159,6 +161,14 @@ public final class PeerIndexFile implements AutoCloseable {
                 .heldIndex(heldIndex);
         record.seal(PeerIndexEncoder.BLOCK_LENGTH);
         file.write((long) slot * StoredRecord.LENGTH, record.bytes());
+    }
+
+    /** Makes all records durable, and the name of the file. */
+    public void sync() throws IOException {
+        if (file != null) {
+            file.force();
+            disk.syncDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent()));
+        }
     }
 
     /** Closes the file without a sync. */

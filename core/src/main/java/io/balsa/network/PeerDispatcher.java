@@ -175,6 +175,9 @@ public final class PeerDispatcher implements FrameHandler {
                             + ", length=" + length);
             return false;
         }
+        if (!origins.isForeign(fromPeerId)) {
+            leaderSigns.onMessage(fromPeerId, PeerMessage.templateId(buffer, offset));
+        }
         return true;
     }
 
@@ -253,7 +256,6 @@ public final class PeerDispatcher implements FrameHandler {
         if (origins.isForeign(from)) {
             return null;
         }
-        leaderSigns.onMessage(from, templateId);
         return switch (templateId) {
             case AppendRequestDecoder.TEMPLATE_ID -> appends.onRequest(from, buffer, offset, length, checksum);
             case AppendReplyDecoder.TEMPLATE_ID -> onAppendReply(from, buffer, block);

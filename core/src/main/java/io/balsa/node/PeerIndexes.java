@@ -43,6 +43,9 @@ final class PeerIndexes implements IndexReportHandler, Agent {
         private int commandVersion = UNHEARD;
 
         private long writtenIndex;
+        /** Whether a value of the peer was synced since the start of this node. */
+        private boolean isDurable;
+
         private long toldIndex;
 
         Peer(final int nodeId, final long storedIndex) {
@@ -189,7 +192,7 @@ final class PeerIndexes implements IndexReportHandler, Agent {
             final long index = peer.heldIndex.getAcquire();
             if (index > peer.writtenIndex) {
                 peer.writtenIndex = index;
-                write(peer.nodeId, index);
+                write(peer, index);
             }
         }
         return 0;
@@ -198,9 +201,13 @@ final class PeerIndexes implements IndexReportHandler, Agent {
     /**
      * Writes a value. If this fails, for example because of a full disk, the value is kept in memory, and the next value is written again.
      */
-    private void write(final int peerId, final long index) {
+    private void write(final Peer peer, final long index) {
         try {
-            file.write(peerId, index);
+            file.write(peer.nodeId, index);
+            if (!peer.isDurable) {
+                file.sync();
+                peer.isDurable = true;
+            }
             hasFailed = false;
         } catch (final IOException e) {
             if (!hasFailed) {

@@ -120,7 +120,7 @@ final class VoterAdmission {
 
     /** Returns whether another change has removed the next voter after this one had added it as a learner. */
     boolean isOverruled() {
-        return hasBegun
+        return (awaitedIndex != 0 || acknowledgedEntries > 0)
                 && admittedVoters < voterIds.length
                 && raft.status().unappliedMembershipIndex() == 0
                 && !raft.membership().contains(voterIds[admittedVoters]);

@@ -77,7 +77,7 @@ class SettingChangeTest {
     }
 
     /**
-     * Identity, addresses and encryption do not affect the data, and threads only divide the work. Each other setting has a test here.
+     * Identity, addresses and encryption do not affect the data, threads only divide the work, and the archive only reads. Each other setting has a test here.
      */
     @Test
     void shouldHaveATestForEachSetting() {
@@ -92,7 +92,10 @@ class SettingChangeTest {
                         "node.id",
                         "members",
                         "first.members",
+                        "advertise",
+                        "bind",
                         "data.dir",
+                        "archive.dir",
                         "threading.mode",
                         "sync.policy",
                         "tls.mode",

@@ -209,6 +209,16 @@ class ClusterChangeTest {
         assertThat(leader(cluster)).isNotSameAs(leader);
     }
 
+    /** A voter that has just joined loses its disk in a power cut of all machines. Only the others know that it had entries. */
+    @Test
+    void shouldRememberANewVoterWhenAllMachinesLosePower() {
+        final SimCluster cluster = started(3);
+
+        cluster.machines().forEach(machine -> machine.cutPower(Survival.FORCED_ONLY, Long.MAX_VALUE / 2));
+
+        assertThat(cluster.machines()).allMatch(machine -> machine.directory().remembers(machine.nodeId() % 3 + 1, 0));
+    }
+
     private static void addThenCutPower(
             final SimCluster cluster, final SimMachine leader, final MembershipChange change) {
         final CompletableFuture<Void> added = node(leader)

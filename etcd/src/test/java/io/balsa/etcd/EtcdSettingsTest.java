@@ -31,7 +31,9 @@ final class EtcdSettingsTest {
 
     @Test
     void shouldGuessNoAddressWhenTheSettingListsThem() {
-        final EtcdSettings settings = EtcdSettings.of(settings("etcd.addresses", "1=one:5,2=one:6"), NODE);
+        final Properties given = settings("etcd.addresses", "1=one:5,2=one:6");
+        given.setProperty("etcd.port", "5");
+        final EtcdSettings settings = EtcdSettings.of(given, NODE);
 
         assertThat(NODE.members()).map(settings::addressOf).containsExactly("one:5", "one:6");
         assertThat(settings.addressOf(JOINED)).isNull();
