@@ -261,8 +261,10 @@ public final class GrpcStream {
 
     /** See {@link GrpcServer#sweep}. A client of etcd starts a watch again after this error, at the revision that it has reached. */
     void sweep() {
+        // If this thread is behind, several sweeps may come before the next turn of the stream.
+        final boolean isHeldUp = queuedBytes > 0 && !connection.scheduler.canSend(this);
         final boolean isInTheWay =
-                (queuedBytes > 0 && room.isScarce()) || (requests.isWithinMessage() && server.requests.isScarce());
+                (isHeldUp && room.isScarce()) || (requests.isWithinMessage() && server.requests.isScarce());
         stillSweeps = isInTheWay ? stillSweeps + 1 : 0;
         if (isLongWaitExpected) {
             requests.age(MOST_STILL_SWEEPS);

@@ -35,6 +35,11 @@ final class SendScheduler implements Runnable {
         schedule();
     }
 
+    /** Returns whether a stream waits only for this thread, and not for its client. */
+    boolean canSend(final GrpcStream stream) {
+        return stream.sendableBytes() > 0 && windowBytes > 0 && channel.isWritable();
+    }
+
     /** Forgets a stream that has ended. */
     void remove(final GrpcStream stream) {
         if (stream.hasTurn) {

@@ -60,6 +60,20 @@ final class GrpcServerTest implements GrpcStream.Listener {
     }
 
     @Test
+    void shouldKeepACallThatWaitsOnlyForTheThreadOfItsConnection() throws Exception {
+        final GrpcStream watch = open();
+
+        watch.send(new byte[ROOM_BYTES]);
+        // A thread that is behind finds these tasks before the one that sends the answer.
+        for (int sweep = 0; sweep < 6; sweep++) {
+            channel.eventLoop().execute(server::sweep);
+        }
+        channel.runPendingTasks();
+
+        assertThat(watch.isCancelled()).isFalse();
+    }
+
+    @Test
     void shouldCloseTheConnectionWhenSendingFails() throws Exception {
         final GrpcStream stream = open();
         stream.send(new byte[ROOM_BYTES * 2]);
