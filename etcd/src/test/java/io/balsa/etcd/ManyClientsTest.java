@@ -139,12 +139,21 @@ final class ManyClientsTest {
         final byte[] read =
                 RawClient.framed(RangeRequest.newBuilder().setKey(SHARED).build());
         final RawClient stalled = connect(0);
-        for (int id = 1; id < 600; id += 2) {
-            stalled.open(id, "KV/Range");
-            stalled.send(DATA, Http2Flags.END_STREAM, id, read);
-        }
-        for (int i = 0; i < 250; i++) {
-            assertThat(stalled.result()).isEqualTo("8 etcdserver: too many requests");
+        // Ten at a time, because on a busy machine the last of hundreds would time out.
+        final int burst = 10;
+        int id = 1;
+        for (int rejected = 0; rejected < 250; ) {
+            for (int i = 0; i < burst; i++, id += 2) {
+                stalled.open(id, "KV/Range");
+                stalled.send(DATA, Http2Flags.END_STREAM, id, read);
+            }
+            for (int i = 0; i < burst; i++) {
+                final String result = stalled.nextHeaders();
+                if (!result.isEmpty()) {
+                    assertThat(result).isEqualTo("8 etcdserver: too many requests");
+                    rejected++;
+                }
+            }
         }
 
         final PutRequest write =

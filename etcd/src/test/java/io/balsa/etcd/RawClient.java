@@ -100,13 +100,20 @@ final class RawClient implements AutoCloseable {
 
     /** Reads up to the end of a call. Returns its code and its text, or the status of HTTP. */
     String result() throws IOException, Http2Exception {
-        while (true) {
-            final Frame frame = next(Http2FrameTypes.HEADERS);
-            final Http2Headers fields = decoder.decodeHeaders(frame.streamId, Unpooled.wrappedBuffer(frame.payload));
-            if ((frame.flags & Http2Flags.END_STREAM) != 0) {
-                return (fields.get("grpc-status", fields.status()) + " " + fields.get("grpc-message", "")).strip();
-            }
+        String result = nextHeaders();
+        while (result.isEmpty()) {
+            result = nextHeaders();
         }
+        return result;
+    }
+
+    /** Reads up to the next headers of any call. Returns its result, or an empty text if its answer only begins. */
+    String nextHeaders() throws IOException, Http2Exception {
+        final Frame frame = next(Http2FrameTypes.HEADERS);
+        final Http2Headers fields = decoder.decodeHeaders(frame.streamId, Unpooled.wrappedBuffer(frame.payload));
+        return (frame.flags & Http2Flags.END_STREAM) == 0
+                ? ""
+                : (fields.get("grpc-status", fields.status()) + " " + fields.get("grpc-message", "")).strip();
     }
 
     /** Reads up to the next frame of a type. */
