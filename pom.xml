@@ -88,6 +88,8 @@
     <jvm.opens>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED</jvm.opens>
     <jvm.recent/>
     <jvm.flags>${jvm.opens} ${jvm.recent}</jvm.flags>
+    <!-- Selectors allocate nothing for descriptors up to this number. A higher one would hide more boxing of Balsa itself from the tests. -->
+    <jvm.descriptors>-Djava.lang.Integer.IntegerCache.high=1024</jvm.descriptors>
 
     <!-- Most tests wait for disks, elections and other processes. They use free ports and temporary folders, so two JVMs can run them. -->
     <test.jvms>2</test.jvms>
@@ -469,7 +471,7 @@
         <version>3.6.0</version>
         <configuration>
           <!-- balsa.checks: borrowed views are unwrapped after each callback, so that late use throws. -->
-          <argLine>${jvm.flags} ${test.jvm.flags} -Dbalsa.checks=true -Dagrona.disable.bounds.checks=false -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</argLine>
+          <argLine>${jvm.flags} ${jvm.descriptors} ${test.jvm.flags} -Dbalsa.checks=true -Dagrona.disable.bounds.checks=false -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</argLine>
           <useModulePath>false</useModulePath>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${test.jvms}</forkCount>

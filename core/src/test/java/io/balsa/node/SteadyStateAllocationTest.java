@@ -3,7 +3,12 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.Allocation;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +28,24 @@ class SteadyStateAllocationTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 4_096})
     void shouldAllocateNoMemoryInSteadyState(final int stageCapacity) throws Exception {
+        assertNoAllocation(stageCapacity);
+    }
+
+    /** Needs the flag that {@code docs/guarantees.md} names for such a process. The build sets it. */
+    @Test
+    void shouldAllocateNoMemoryWhenTheProcessHasManyDescriptors() throws Exception {
+        final List<SocketChannel> others = new ArrayList<>();
+        try {
+            while (others.size() <= Byte.MAX_VALUE) {
+                others.add(SocketChannel.open());
+            }
+            assertNoAllocation(0);
+        } finally {
+            CloseHelper.closeAll(others);
+        }
+    }
+
+    private void assertNoAllocation(final int stageCapacity) throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.INVOKER, config -> config.set(
                                 NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
                         .set(NodeSetting.STAGE_CAPACITY, stageCapacity));

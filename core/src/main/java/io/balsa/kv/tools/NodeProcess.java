@@ -45,6 +45,8 @@ public final class NodeProcess {
     private static final long POLL_MS = 20;
     private static final String JAR = "balsa.jar";
     private static final String JVM_ARGUMENTS = "jvm.args";
+    /** The selector of the JDK boxes the descriptor of each ready socket. That allocates memory, unless the number is in this cache. */
+    private static final String CACHED_DESCRIPTORS = "-Djava.lang.Integer.IntegerCache.high=16384";
     /** Start of the files that users may edit. */
     private static final String ADVICE = """
         # The cluster command writes this file at each start. It keeps your settings, but not your comments.
@@ -236,7 +238,7 @@ public final class NodeProcess {
     private List<String> command(final String classPath, final boolean isNew) throws IOException {
         final List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", DETACHED, "sh"));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED"));
+        command.addAll(List.of("--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED", CACHED_DESCRIPTORS));
         command.addAll(NodeProfile.readJvmArguments(jvmArgumentsFile()));
         command.add("-cp");
         command.add(classPath);

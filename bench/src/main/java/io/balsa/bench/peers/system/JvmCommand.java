@@ -13,6 +13,8 @@ public final class JvmCommand {
             "-XX:+UseG1GC",
             // The JVM writes its own statistics to a memory-mapped file, and such a write can wait for the disk.
             "-XX:+PerfDisableSharedMem",
+            // Otherwise, a selector allocates memory for each ready socket whose descriptor is above 127.
+            "-Djava.lang.Integer.IntegerCache.high=16384",
             "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
             "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
             "--add-opens=java.base/java.nio=ALL-UNNAMED");
