@@ -52,7 +52,7 @@ final class NodeArchive implements Agent, AutoCloseable {
             return;
         }
         // A follower notices the loss of its leader within two election timeouts, and so does a leader that is cut off.
-        final long unnoticedMs = 2 * config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS);
+        final long unnoticedMs = TimeUnit.NANOSECONDS.toMillis(2 * PartSettings.electionTimeoutNs(config));
         final ArchiveConfig settings = new ArchiveConfig(
                 directory.toAbsolutePath(), nodeId, config.get(NodeSetting.ARCHIVE_BYTES), unnoticedMs);
         final Source source = new Source(

@@ -78,7 +78,6 @@ final class NodePages {
      * the cluster then waits for it no longer than for a new leader.
      */
     private long longestElectionNs() {
-        return TimeUnit.MILLISECONDS.toNanos(
-                2 * config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
+        return 2 * PartSettings.electionTimeoutNs(config);
     }
 }

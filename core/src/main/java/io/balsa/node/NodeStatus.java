@@ -65,10 +65,7 @@ public final class NodeStatus {
     NodeStatus(final NodeConfig config, final NanoClock clock) {
         this.clock = clock;
         final int electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
-        stateAge = new StateAge(
-                clock.nanoTime(),
-                TimeUnit.MILLISECONDS.toNanos(electionTicks * config.get(NodeSetting.TICK_MS)),
-                2 * electionTicks + 1);
+        stateAge = new StateAge(clock.nanoTime(), PartSettings.electionTimeoutNs(config), 2 * electionTicks + 1);
     }
 
     /** Returns the role of the node. A node that has stopped is a follower. */

@@ -8,6 +8,7 @@ import io.balsa.network.SnapshotPublisher;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.statemachine.SessionTable;
 import io.balsa.statemachine.StateMachine;
+import java.util.concurrent.TimeUnit;
 
 /** Computes the settings of single parts from the settings of their node. */
 final class PartSettings {
@@ -32,6 +33,11 @@ final class PartSettings {
         return versions(config).contain(ProtocolVersions.COMMAND_VERSIONS)
                 ? Math.min(stateMachine.commandVersion(), config.getInt(NodeSetting.MAX_COMMAND_VERSION))
                 : 0;
+    }
+
+    /** Returns the shortest time without a leader before a node starts an election. The longest is twice that. */
+    static long electionTimeoutNs(final NodeConfig config) {
+        return TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
     }
 
     static int maxMessageLength(final NodeConfig config) {

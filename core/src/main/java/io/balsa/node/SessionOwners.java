@@ -6,7 +6,6 @@ import io.balsa.log.LogStore;
 import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.SessionUsers;
 import io.balsa.tls.TlsMode;
-import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +36,7 @@ final class SessionOwners implements SessionGuard {
             final CommandVersions versions) {
         tls = config.tls().mode();
         this.clock = clock;
-        stepDownNs = TimeUnit.MILLISECONDS.toNanos(
-                3 * config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
+        stepDownNs = 3 * PartSettings.electionTimeoutNs(config);
         this.apply = apply;
         users = apply.users();
         this.log = log;

@@ -108,8 +108,7 @@ final class SnapshotTransfer implements Agent {
         nodeId = config.nodeId();
         this.nodeIds = nodeIds;
         prefersFollowers = config.isOn(NodeSetting.SNAPSHOT_FROM_FOLLOWERS);
-        final long electionNs =
-                TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
+        final long electionNs = PartSettings.electionTimeoutNs(config);
         answerTicks = (int) Math.max(ANSWER_TICKS, electionNs / TICK_NS);
         requests = new PartRequests(CREDIT, STALL_FACTOR * answerTicks);
         this.store = store;

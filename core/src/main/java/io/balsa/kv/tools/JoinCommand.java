@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -91,9 +92,10 @@ final class JoinCommand implements Callable<Integer> {
         final ClusterProcesses cluster;
         final ClusterLock lock = ClusterLock.take(folder.get());
         try (lock) {
-            isNew = JoinedNode.find(folder.get()).isEmpty();
-            JoinedNode.find(folder.get()).ifPresent(this::requireSameSettings);
-            cluster = start(JoinedNode.find(folder.get()).orElseGet(this::create));
+            final Optional<JoinedNode> joined = JoinedNode.find(folder.get());
+            isNew = joined.isEmpty();
+            joined.ifPresent(this::requireSameSettings);
+            cluster = start(joined.orElseGet(this::create));
         }
         final Member self = cluster.nodes().get(0).member();
         final ClusterMembers members =

@@ -67,7 +67,8 @@ class LocalClusterTest {
         assertThat(printed("put city Lisbon")).startsWith("OK version=");
         final ClusterProcesses processes = ClusterProcesses.find(folder).orElseThrow();
         final int first = processes.awaitLeader(PATIENCE);
-        assertThat(ProcessHandle.of(processes.node(first).pid()).flatMap(node -> node.info().commandLine()))
+        assertThat(ProcessHandle.of(processes.node(first).pid())
+                        .flatMap(node -> node.info().commandLine()))
                 .hasValueSatisfying(line -> assertThat(line).contains("IntegerCache.high="));
         assertThat(printed("kill " + first)).startsWith("node " + first + " killed: pid=");
         assertThat(printed("get city")).isEqualTo("Lisbon" + System.lineSeparator());
