@@ -14,6 +14,7 @@ import io.balsa.disk.DiskLockedException;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageFormat;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.disk.WholeFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -49,7 +50,6 @@ import org.agrona.CloseHelper;
 public final class DataDirectory implements AutoCloseable {
     private static final String LOCK_FILE = "LOCK";
     private static final String IDENTITY_FILE = "node.id";
-    private static final String IDENTITY_UNFINISHED = "node.id.tmp";
     private static final String HARD_STATE_FILE = "hard-state";
     private static final String PEERS_FILE = "peers";
     private static final String LOG_DIRECTORY = Damage.LOG_DIRECTORY;
@@ -441,10 +441,6 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static void write(final Disk disk, final Path path, final Stored stored) throws IOException {
-        final Path unfinished = path.resolve(IDENTITY_UNFINISHED);
-        if (disk.exists(unfinished)) {
-            disk.delete(unfinished);
-        }
         final StoredRecord record = new StoredRecord();
         final NodeIdentityEncoder encoder = new NodeIdentityEncoder()
                 .wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, new MessageHeaderEncoder())
@@ -458,12 +454,7 @@ public final class DataDirectory implements AutoCloseable {
             members.next().memberId(memberId);
         }
         record.seal(encoder.encodedLength());
-        try (DiskFile file = disk.create(unfinished)) {
-            file.write(0, record.bytes());
-            file.force();
-        }
-        disk.rename(unfinished, path.resolve(IDENTITY_FILE));
-        disk.syncDirectory(path);
+        WholeFile.replace(disk, path.resolve(IDENTITY_FILE), file -> file.write(0, record.bytes()));
     }
 
     private static Stored read(final Disk disk, final Path path) throws IOException {

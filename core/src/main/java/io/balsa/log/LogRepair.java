@@ -6,6 +6,7 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.disk.WholeFile;
 import io.balsa.log.SegmentReport.FoundDamage;
 import io.balsa.log.SegmentReport.State;
 import java.io.IOException;
@@ -283,13 +284,12 @@ public final class LogRepair {
 
     /** Replaces a damaged file with a new one that has its valid entries, in one step. */
     private void replace(final SegmentReport damaged) throws IOException {
+        WholeFile.replace(disk, damaged.file(), target -> writeValidEntries(damaged, target));
+    }
+
+    private void writeValidEntries(final SegmentReport damaged, final DiskFile target) throws IOException {
         final Path file = damaged.file();
-        final Path unfinished = file.resolveSibling(file.getFileName() + SegmentLayout.UNFINISHED_SUFFIX);
-        if (disk.exists(unfinished)) {
-            disk.delete(unfinished);
-        }
-        try (DiskFile source = new SalvagedFile(disk.openToRead(file));
-                DiskFile target = disk.create(unfinished)) {
+        try (DiskFile source = new SalvagedFile(disk.openToRead(file))) {
             final int length = (int) source.size();
             final StoredRecord record = new StoredRecord();
             source.read(SegmentLayout.HEADER_OFFSET, record.bytes());
@@ -304,10 +304,7 @@ public final class LogRepair {
             target.writeZeroes(0, length);
             target.write(SegmentLayout.HEADER_OFFSET, record.bytes());
             target.write(SegmentLayout.FRAMES_OFFSET, entries.flip());
-            target.force();
         }
-        disk.rename(unfinished, file);
-        disk.syncDirectory(directory);
     }
 
     private void restoreMarker(final LogInspection inspection, final List<SegmentReport> kept) throws IOException {

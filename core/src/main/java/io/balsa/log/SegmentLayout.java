@@ -3,6 +3,7 @@ package io.balsa.log;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.StoredRecord;
 import io.balsa.disk.FileNumber;
+import io.balsa.disk.WholeFile;
 import org.agrona.BitUtil;
 
 /**
@@ -39,7 +40,7 @@ final class SegmentLayout {
     /** Suffix of segment file names. */
     static final String SUFFIX = ".log";
     /** Suffix of a segment file that is not finished; its content is always ignored. */
-    static final String UNFINISHED_SUFFIX = ".tmp";
+    static final String UNFINISHED_SUFFIX = WholeFile.UNFINISHED_SUFFIX;
 
     private static final int DIGITS = 10;
 

@@ -9,6 +9,7 @@ import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.StorageFormat;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.disk.WholeFile;
 import io.balsa.network.Announcement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -169,19 +170,12 @@ final class AddressFile implements Agent {
     }
 
     private void replace(final List<Announcement> announcements) throws IOException {
-        final Path unfinished = path.resolveSibling(NAME + ".tmp");
-        if (disk.exists(unfinished)) {
-            disk.delete(unfinished);
-        }
-        try (DiskFile file = disk.create(unfinished)) {
+        WholeFile.replace(disk, path, file -> {
             for (int slot = 0; slot < announcements.size(); slot++) {
                 encode(announcements.get(slot));
                 file.write((long) slot * StoredRecord.LENGTH, record.bytes());
             }
-            file.force();
-        }
-        disk.rename(unfinished, path);
-        disk.syncDirectory(config.dataDirectory());
+        });
     }
 
     private void encode(final Announcement announcement) {

@@ -1,14 +1,13 @@
 package io.balsa.kv.tools;
 
 import io.balsa.disk.Disk;
-import io.balsa.disk.DiskFile;
 import io.balsa.disk.FileDisk;
+import io.balsa.disk.WholeFile;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Properties;
 
 /** Reads and writes the properties files of the tools in this package. Users may edit these files. */
@@ -43,16 +42,7 @@ final class PropertyFiles {
         final StringWriter text = new StringWriter();
         text.write(comments);
         properties.store(text, null);
-        final Path written = file.resolveSibling(file.getFileName() + ".new");
-        if (disk.exists(written)) {
-            disk.delete(written);
-        }
-        try (DiskFile target = disk.create(written)) {
-            target.write(0, ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)));
-            // Otherwise the rename could become durable before the content.
-            target.force();
-        }
-        disk.rename(written, file);
-        disk.syncDirectory(Objects.requireNonNull(file.getParent(), "the file has a parent directory"));
+        final byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+        WholeFile.replace(disk, file, target -> target.write(0, ByteBuffer.wrap(bytes)));
     }
 }
