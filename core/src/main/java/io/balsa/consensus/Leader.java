@@ -56,6 +56,7 @@ final class Leader {
         tracker.reset(state.lastIndex());
         uncommitted.clear();
         reads.start();
+        replication.leaving(false);
         termStartIndex = state.terms().append(1, state.term());
         termStartOwed = true;
         quorumMoved = true;
@@ -171,6 +172,7 @@ final class Leader {
         }
         final long index = append(1, bytes);
         state.onMembershipEntry(index);
+        replication.leaving(!next.isVoter(state.nodeId()));
         return index;
     }
 
@@ -201,6 +203,7 @@ final class Leader {
     /** Handles a new membership. The leader now sends to new members, and no longer to removed ones. */
     void onMembershipChanged() {
         ownSlot = tracker.slotOf(state.nodeId());
+        replication.leaving(false);
         quorumMoved = true;
         if (transfer.isUnderWay() && !tracker.membership().isVoter(transfer.targetId())) {
             transfer.giveUp();

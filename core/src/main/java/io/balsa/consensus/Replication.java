@@ -1,5 +1,6 @@
 package io.balsa.consensus;
 
+import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.Progress;
 import io.balsa.consensus.progress.ProgressTracker;
 
@@ -15,6 +16,7 @@ final class Replication {
     private final ProgressTracker tracker;
     private final ReadRounds rounds;
     private boolean heartbeatsOwed;
+    private boolean isLeaving;
 
     Replication(final RaftState state, final ProgressTracker tracker, final ReadRounds rounds) {
         this.state = state;
@@ -25,6 +27,11 @@ final class Replication {
     /** Requests a heartbeat to each member. */
     void oweHeartbeats() {
         heartbeatsOwed = true;
+    }
+
+    /** Sets whether this leader has proposed a change after which it is no voter, and has not applied it yet. */
+    void leaving(final boolean isProposed) {
+        isLeaving = isProposed;
     }
 
     boolean drain(final RaftOutput output, final int ownSlot) {
@@ -54,9 +61,11 @@ final class Replication {
         // commit immediately.
         final boolean isUrgent = state.memberships().isAnyCommitted(state.commitIndex());
         final long commitToCarry = isUrgent || state.config().eagerCommit() ? state.commitIndex() : 0;
+        final boolean isWitness = (tracker.membership().witnessMask() >>> slot & 1) != 0;
+        final long lastIndex = isWitness ? lastIndexForWitnesses() : state.lastIndex();
         boolean sent = false;
-        while (progress.needsAppend(state.lastIndex(), commitToCarry)) {
-            final long taken = sendAppend(output, slot, progress);
+        while (progress.needsAppend(lastIndex, commitToCarry)) {
+            final long taken = sendAppend(output, slot, progress, lastIndex);
             if (taken < 0) {
                 return sent;
             }
@@ -66,8 +75,27 @@ final class Replication {
         return sent;
     }
 
+    /**
+     * Returns the last index that is durable on a voter that can be the next leader. A witness with more entries would reject all candidates.
+     * If they need its vote, the group would never have a leader again.
+     */
+    private long lastIndexForWitnesses() {
+        final Membership membership = tracker.membership();
+        final int ownSlot = membership.slotOf(state.nodeId());
+        if (ownSlot >= 0 && membership.incoming(ownSlot) && !isLeaving) {
+            return state.persistedIndex();
+        }
+        long index = 0;
+        for (int slot = 0; slot < membership.memberCount(); slot++) {
+            if (slot != ownSlot && membership.incoming(slot) && !membership.isWitness(membership.memberAt(slot))) {
+                index = Math.max(index, tracker.progressAt(slot).matchIndex());
+            }
+        }
+        return index;
+    }
+
     /** @return the accepted part, as {@link Taken} */
-    private long sendAppend(final RaftOutput output, final int slot, final Progress progress) {
+    private long sendAppend(final RaftOutput output, final int slot, final Progress progress, final long lastIndex) {
         final TermTable terms = state.terms();
         final long nextIndex = progress.nextIndex();
         final long prevIndex = nextIndex - 1;
@@ -76,8 +104,8 @@ final class Replication {
         }
         int entryCount = 0;
         long entriesTerm = 0;
-        if (nextIndex <= state.lastIndex() && progress.mayCarryEntries()) {
-            final long available = terms.lastIndexOfRun(nextIndex) - prevIndex;
+        if (nextIndex <= lastIndex && progress.mayCarryEntries()) {
+            final long available = Math.min(terms.lastIndexOfRun(nextIndex), lastIndex) - prevIndex;
             entryCount = (int) Math.min(available, state.config().maxEntriesPerAppend());
             entriesTerm = terms.termAt(nextIndex);
         }

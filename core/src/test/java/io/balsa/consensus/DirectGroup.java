@@ -1,6 +1,10 @@
 package io.balsa.consensus;
 
 import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.membership.MembershipChanger;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** Cores that call each other directly. Their disks sync at once, unless they are set to be slow. */
 final class DirectGroup {
@@ -9,14 +13,19 @@ final class DirectGroup {
     private final Raft[] nodes;
     private final Edge[] edges;
     private long nowNs;
+    private int unfedId;
+    private long changeIndex;
+    private Membership changed = Membership.NONE;
 
     DirectGroup(final int size) {
+        this(Membership.ofVoters(IntStream.rangeClosed(1, size).toArray()));
+    }
+
+    /** @param membership members with the ids from 1 on */
+    DirectGroup(final Membership membership) {
+        final int size = membership.memberCount();
         nodes = new Raft[size];
         edges = new Edge[size];
-        final int[] members = new int[size];
-        for (int i = 0; i < size; i++) {
-            members[i] = i + 1;
-        }
         for (int i = 0; i < size; i++) {
             final RaftConfig config = RaftConfig.builder(i + 1)
                     .maxInflightAppends(8)
@@ -24,7 +33,7 @@ final class DirectGroup {
                     .maxUncommittedBytes(1 << 20)
                     .leaseDurationNs(5 * TICK_NS)
                     .build();
-            nodes[i] = new Raft(config, RecoveredState.empty(Membership.ofVoters(members)));
+            nodes[i] = new Raft(config, RecoveredState.empty(membership));
             edges[i] = new Edge(i + 1);
         }
     }
@@ -32,6 +41,43 @@ final class DirectGroup {
     /** From now on, each sync of a node takes this many ticks. */
     void slowSyncs(final int nodeId, final int ticks) {
         edges[nodeId - 1].syncNs = ticks * TICK_NS;
+    }
+
+    /** From now on, no appends reach this node; 0 for none. */
+    void withholdAppends(final int nodeId) {
+        unfedId = nodeId;
+    }
+
+    /** Starts a node again, without the entries that it has not synced. Its hard state must be durable. */
+    void cutPower(final int nodeId) {
+        final RaftStatus old = node(nodeId).status();
+        final TermTable terms = new TermTable();
+        for (long index = 1; index <= old.persistedIndex(); index++) {
+            terms.append(1, old.termAt(index));
+        }
+        nodes[nodeId - 1] =
+                new Raft(old.config(), RecoveredState.of(old.membership(), old.term(), old.votedFor(), terms));
+        edges[nodeId - 1] = new Edge(nodeId);
+    }
+
+    /** Lets the leader propose the only membership change of this group. Each node applies it when it is committed. */
+    void propose(final MembershipChange change) {
+        changed = MembershipChanger.apply(leader().membership(), change);
+        changeIndex = leader().proposeMembership(change, 0);
+    }
+
+    void run(final int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            tick();
+            exchange();
+        }
+    }
+
+    int[] leaderIds() {
+        return Arrays.stream(nodes)
+                .filter(Raft::isLeader)
+                .mapToInt(Raft::leaderId)
+                .toArray();
     }
 
     void elect(final int nodeId) {
@@ -85,6 +131,7 @@ final class DirectGroup {
             for (int i = 0; i < nodes.length; i++) {
                 told |= nodes[i].drain(edges[i]);
                 told |= edges[i].sync();
+                told |= edges[i].applyChange();
             }
         }
     }
@@ -102,6 +149,16 @@ final class DirectGroup {
 
         Edge(final int id) {
             this.id = id;
+        }
+
+        boolean applyChange() {
+            final boolean isDue = changeIndex > 0
+                    && applied >= changeIndex
+                    && node(id).status().unappliedMembershipIndex() == changeIndex;
+            if (isDue) {
+                node(id).applyMembership(changeIndex, changed);
+            }
+            return isDue;
         }
 
         /** Completes the running sync if its time has passed, and starts the next one if there are new writes. */
@@ -173,8 +230,14 @@ final class DirectGroup {
                 final int entryCount,
                 final long commitIndex,
                 final long readRound) {
-            node(peerId)
+            if (peerId == unfedId) {
+                return Taken.NOTHING;
+            }
+            final long firstIndex = node(peerId)
                     .onAppendRequest(id, term, prevIndex, prevTerm, entriesTerm, entryCount, commitIndex, readRound);
+            if (firstIndex > 0 && firstIndex <= changeIndex && changeIndex <= prevIndex + entryCount) {
+                node(peerId).onMembershipEntry(changeIndex);
+            }
             return Taken.of(entryCount, entryCount * 100L);
         }
 

@@ -7,6 +7,8 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests witnesses: voters that store indexes, terms and votes, but no payloads. The rules of the paper in 5.3 and 5.4 apply to them as to
@@ -101,6 +103,67 @@ class WitnessTest {
         leader.accept(4, 2).settle();
 
         assertThat(leader.raft().commitIndex()).isEqualTo(2);
+    }
+
+    // ---- no witness has a longer log than all voters that can lead
+
+    @Test
+    void shouldElectALeaderWhenTheLastOneHasLostAnEntryThatItHadNotSynced() {
+        final DirectGroup group = new DirectGroup(Membership.ofVoters(1, 2).withWitnesses(2));
+        group.elect(1);
+        group.slowSyncs(1, 5);
+        group.leader().propose(1);
+        group.exchange();
+
+        group.cutPower(1);
+        group.run(10 * ELECTION_TICKS);
+
+        assertThat(group.leaderIds()).containsExactly(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REMOVE", "ADD_LEARNER"})
+    void shouldElectALeaderWhenTheLastOneGaveUpItsVoteWhileItsSuccessorWasBehind(final Operation operation) {
+        final DirectGroup group = new DirectGroup(WITNESS_3);
+        group.elect(1);
+        group.withholdAppends(2);
+        group.propose(MembershipChange.of(operation, 1));
+        group.exchange();
+
+        group.withholdAppends(0);
+        group.run(10 * ELECTION_TICKS);
+
+        assertThat(group.leaderIds()).containsExactly(2);
+    }
+
+    @Test
+    void shouldSendAWitnessOnlyWhatARemainingVoterHasWhenTheLeaderIsOutgoing() {
+        final ScriptedRaft leader = leader(WITNESS_3)
+                .change(MembershipChange.builder()
+                        .remove(1)
+                        .transition(MembershipChange.Transition.EXPLICIT)
+                        .build());
+        leader.raft().propose(2);
+        assertThat(leader.settle()).noneMatch(line -> line.startsWith("append to=3"));
+
+        leader.accept(2, 3);
+
+        assertThat(leader.drain("append to=3"))
+                .containsExactly("append to=3 term=1 prev=2/1 entries=3..3@1 commit=2 round=0");
+    }
+
+    @Test
+    void shouldSendAWitnessItsOwnEntriesAgainWhenItsRemovalWasReplaced() {
+        final ScriptedRaft node = leader(WITNESS_3);
+        node.raft().proposeMembership(MembershipChange.of(Operation.REMOVE, 1), 0);
+        node.settle();
+        node.raft().onAppendRequest(2, 2, 1, 1, 2, 1, 1, 0);
+        node.settle();
+
+        node.leader().accept(3, 2);
+
+        assertThat(node.drain("append to=3"))
+                .containsExactly("append to=3 term=3 prev=2/2 entries=3..3@3 commit=1 round=0");
     }
 
     // ---- the witness
