@@ -143,6 +143,15 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
                 : new ClientException(text + "; it was not done");
     }
 
+    /** A rejection says nothing about earlier copies of the request. The leader may even commit one of them afterwards. */
+    private ClientException refusal(final String reason) {
+        if (inDoubt == 0) {
+            return new ClientException(reason);
+        }
+        return new IndeterminateOutcomeException("a request to the leader may or may not have been done: request="
+                + name + "; check the members. The leader rejected only its repetition: " + reason);
+    }
+
     private ClientException failure() {
         final String circumstances = "request=" + name + ", timeoutMs="
                 + TimeUnit.NANOSECONDS.toMillis(config.requestTimeoutNs()) + ", members=" + config.members()
@@ -182,11 +191,11 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
             return answer != null;
         }
         final String reason = buffer.getStringWithoutLengthUtf8(bodyOffset, bodyLength);
-        if (status == ResponseStatus.CHANGE_REFUSED) {
-            throw new ClientException(reason);
-        }
         if (status != ResponseStatus.OUTCOME_UNKNOWN) {
             inDoubt--;
+        }
+        if (status == ResponseStatus.CHANGE_REFUSED) {
+            throw refusal(reason);
         }
         lastRefusal = status + " " + reason;
         leader.onNotLeader(nowNs);

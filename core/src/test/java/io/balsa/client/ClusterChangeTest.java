@@ -82,6 +82,22 @@ class ClusterChangeTest {
                         "may or may not have been done: request=REMOVE 9", "OUTCOME_UNKNOWN after [REMOVE 9, ");
     }
 
+    /** The next leader may have the entry of the first request in its log, and commits it after its rejection. */
+    @Test
+    void shouldNotKnowTheOutcomeWhenARepeatedRequestIsRejected() {
+        cluster.node(2).mute = true;
+        cluster.node(3).changeStatus = ResponseStatus.CHANGE_REFUSED;
+        final CompletableFuture<String> asked = ask(cluster.members());
+        cluster.runUntil(() -> !cluster.node(2).changes.isEmpty());
+
+        cluster.elect(3);
+        cluster.runUntil(asked::isDone);
+
+        assertThatThrownBy(asked::join)
+                .hasCauseInstanceOf(IndeterminateOutcomeException.class)
+                .hasMessageContainingAll("may or may not have been done: request=REMOVE 9", "after [REMOVE 9]");
+    }
+
     /** A node of an older release closes the connection if it does not know a message. */
     @Test
     void shouldGiveUpWhenTheLeaderClosesEachConnection() {
