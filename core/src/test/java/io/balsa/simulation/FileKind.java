@@ -16,7 +16,7 @@ enum FileKind {
     CATCH_UP("/catch-up"),
     MEMBERSHIP("/membership"),
     IDENTITY("/node\\.id(\\.tmp)?"),
-    /** Never forced. */
+    /** Forced only for the first value of each member. */
     PEERS("/peers"),
     /** The content is also in the log or known to the other members. */
     ORIGIN("/origin"),

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread.
  */
 final class MachineDamage {
+    static final String PROPERTY = "an emptied disk is noticed";
+
     private final SimMachine machine;
     private final SimCluster cluster;
     private final SimRandom random;
@@ -79,7 +81,20 @@ final class MachineDamage {
 
     /** The machine starts with an empty disk. */
     void wipe() {
+        if (cluster.machines().size() > 1
+                && doOthersRemember(0)
+                && cluster.machines().stream().noneMatch(this::mayRememberAfterPowerCut)) {
+            throw new SimViolation(
+                    PROPERTY,
+                    "a power cut would make all others forget that node=" + machine.nodeId() + " had entries");
+        }
         forget(0, new SimDisk(), Effect.STARTED_WIPED);
+    }
+
+    /** A damaged disk is excused, because its node may have synced the record in vain. */
+    private boolean mayRememberAfterPowerCut(final SimMachine peer) {
+        return peer != machine
+                && (!peer.damage().isSound() || peer.directory().afterPowerCut().remembers(machine.nodeId(), 0));
     }
 
     /**

@@ -32,6 +32,11 @@ final class OfflineDirectory {
         this.config = config;
     }
 
+    /** Returns a copy without the writes that were not synced. */
+    OfflineDirectory afterPowerCut() {
+        return new OfflineDirectory(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(0)), config);
+    }
+
     /** Returns whether the files say that a member had the log beyond an index; changes nothing. */
     boolean remembers(final int peerId, final long index) {
         try (DataDirectory directory = open(copy());
