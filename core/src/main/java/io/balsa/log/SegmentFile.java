@@ -3,7 +3,7 @@ package io.balsa.log;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.DiskMapping;
-import io.balsa.disk.TwinFile;
+import io.balsa.disk.TwoDescriptorFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class SegmentFile {
     }
 
     void open() throws IOException {
-        final DiskFile opened = TwinFile.open(disk, path);
+        final DiskFile opened = TwoDescriptorFile.open(disk, path);
         boolean done = false;
         try {
             final DiskMapping mapped = opened.map(capacity);

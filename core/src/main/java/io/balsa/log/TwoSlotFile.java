@@ -5,7 +5,7 @@ import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.DiskWord;
-import io.balsa.disk.TwinFile;
+import io.balsa.disk.TwoDescriptorFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -81,7 +81,7 @@ final class TwoSlotFile implements AutoCloseable {
      * @throws io.balsa.disk.StorageException if the file is missing or has the wrong length
      */
     static TwoSlotFile open(final Disk disk, final Path path) throws IOException {
-        return open(path, disk, file -> TwinFile.open(disk, file));
+        return open(path, disk, file -> TwoDescriptorFile.open(disk, file));
     }
 
     /** Like {@link #open}, but opens the file only for reading. */

@@ -37,7 +37,7 @@
  * <p>A disk can accept the data of one sync while it completes another. So {@link io.balsa.log.LogSyncAgent} may have two threads. The sync
  * that started later covers everything that the earlier one does, so its success answers the requests of both.
  *
- * <p>Each of the two threads needs its own file descriptor ({@link io.balsa.disk.TwinFile}), opened before the first write. Linux reports a
+ * <p>Each of the two threads needs its own file descriptor ({@link io.balsa.disk.TwoDescriptorFile}), opened before the first write. Linux reports a
  * write error only once to each descriptor. With a shared one, the first sync to end would get the error, and the other one would report
  * lost bytes as durable. After a failure, no request is answered any more, whatever the other sync reports.
  *

@@ -16,24 +16,24 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>Threading: safe for all threads; a third sync waits. Ownership and errors: see {@link DiskFile}.
  */
-public final class TwinFile extends FilterFile {
+public final class TwoDescriptorFile extends FilterFile {
     private final DiskFile file;
-    private final DiskFile twin;
+    private final DiskFile second;
     private final AtomicBoolean isForced = new AtomicBoolean();
-    private boolean hasTwinFailed;
+    private boolean hasSecondFailed;
 
-    private TwinFile(final DiskFile file, final DiskFile twin) {
+    private TwoDescriptorFile(final DiskFile file, final DiskFile second) {
         super(file);
         this.file = file;
-        this.twin = twin;
+        this.second = second;
     }
 
     /** Opens a file for reading and writing. Fails if the file does not exist. */
-    public static TwinFile open(final Disk disk, final Path path) throws IOException {
+    public static TwoDescriptorFile open(final Disk disk, final Path path) throws IOException {
         final DiskFile file = disk.open(path);
         boolean done = false;
         try {
-            final TwinFile opened = new TwinFile(file, disk.open(path));
+            final TwoDescriptorFile opened = new TwoDescriptorFile(file, disk.open(path));
             done = true;
             return opened;
         } finally {
@@ -50,7 +50,7 @@ public final class TwinFile extends FilterFile {
             // This is not reached after a failure, so this descriptor is never synced again.
             isForced.set(false);
         } else {
-            forceTwin();
+            forceSecond();
         }
     }
 
@@ -60,21 +60,21 @@ public final class TwinFile extends FilterFile {
         return file.word(position);
     }
 
-    private void forceTwin() throws IOException {
-        synchronized (twin) {
-            if (hasTwinFailed) {
+    private void forceSecond() throws IOException {
+        synchronized (second) {
+            if (hasSecondFailed) {
                 throw new IOException("an earlier force failed: file=" + path());
             }
-            hasTwinFailed = true;
-            twin.force();
-            hasTwinFailed = false;
+            hasSecondFailed = true;
+            second.force();
+            hasSecondFailed = false;
         }
     }
 
     @Override
     public void close() throws IOException {
         try {
-            twin.close();
+            second.close();
         } finally {
             super.close();
         }

@@ -15,17 +15,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The simulated disk reports a failed sync once to each open descriptor of the file, like Linux. */
-class TwinFileTest {
+class TwoDescriptorFileTest {
     private static final Path FILE = Path.of("/file");
 
     private final SimDisk disk = new SimDisk();
-    private TwinFile file;
+    private TwoDescriptorFile file;
 
     @BeforeEach
     void open() throws IOException {
         disk.create(FILE).close();
         disk.syncDirectory(Path.of("/"));
-        file = TwinFile.open(disk, FILE);
+        file = TwoDescriptorFile.open(disk, FILE);
     }
 
     @AfterEach
@@ -98,8 +98,8 @@ class TwinFileTest {
         try (DiskFile made = files.create(path)) {
             made.writeZeroes(0, 4096);
         }
-        try (TwinFile twin = TwinFile.open(files, path);
-                DiskWord word = twin.word(0)) {
+        try (TwoDescriptorFile opened = TwoDescriptorFile.open(files, path);
+                DiskWord word = opened.word(0)) {
             assertThat(word).isInstanceOf(MappedWord.class);
         }
     }
