@@ -44,7 +44,7 @@ public final class DirectoryInspector {
     /**
      * Inspects a data directory.
      *
-     * @param newestSnapshot called if the marker of the log is lost
+     * @param newestSnapshot called if the manifest of the log is lost
      * @param progress gets the number of bytes read from the log after each file
      */
     public static DirectoryInspection inspect(

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Result of {@link LogInspector} for a log.
  *
- * @param markerDamage why the marker cannot be read, or null
+ * @param manifestDamage why the manifest cannot be read, or null
  * @param baseIndex index of the entry before the log's first one
  * @param baseTerm term of that entry
- * @param durableIndex entries up to this index are durable according to the marker; 0 without a marker
+ * @param durableIndex entries up to this index are durable according to the manifest; 0 without a manifest
  * @param segments ordered by their number
  */
 public record LogInspection(
-        @Nullable String markerDamage, long baseIndex, long baseTerm, long durableIndex, List<SegmentReport> segments) {
+        @Nullable String manifestDamage, long baseIndex, long baseTerm, long durableIndex, List<SegmentReport> segments) {
     /** Copies the list. */
     public LogInspection {
         segments = List.copyOf(segments);
@@ -22,7 +22,7 @@ public record LogInspection(
 
     /** Returns whether the log is complete and undamaged. */
     public boolean isSound() {
-        return markerDamage == null && firstDamaged() == null;
+        return manifestDamage == null && firstDamaged() == null;
     }
 
     /** Returns the first segment that is damaged or missing, or null. */

@@ -36,8 +36,8 @@ public final class LogInspector {
     private final SegmentScan scan = new SegmentScan();
     private final List<SegmentReport> reports = new ArrayList<>();
 
-    private @Nullable String markerDamage;
-    /** Determines where the log may begin if the marker does not; otherwise null. */
+    private @Nullable String manifestDamage;
+    /** Determines where the log may begin if the manifest does not; otherwise null. */
     private @Nullable NewestSnapshot snapshot;
 
     private boolean baseKnown;
@@ -61,7 +61,7 @@ public final class LogInspector {
         this.progress = progress;
     }
 
-    /** Inspects the log of a data directory that has its marker or no snapshots. */
+    /** Inspects the log of a data directory that has its manifest or no snapshots. */
     public static LogInspection inspect(final Disk disk, final Path dataDirectory) {
         return inspect(disk, DataDirectory.logOf(dataDirectory), DataDirectory.identityOf(disk, dataDirectory));
     }
@@ -73,7 +73,7 @@ public final class LogInspector {
     /**
      * Inspects a log.
      *
-     * @param newestSnapshot called if the marker is lost
+     * @param newestSnapshot called if the manifest is lost
      * @param progress gets the length of each file after it was read
      */
     static LogInspection inspect(
@@ -104,10 +104,10 @@ public final class LogInspector {
     }
 
     /**
-     * Returns the segments with the entries from an index on, in order. Reads only the header of each, unless the marker is lost.
+     * Returns the segments with the entries from an index on, in order. Reads only the header of each, unless the manifest is lost.
      *
      * @param fromIndex at least 1
-     * @param newestSnapshot called if the marker is lost
+     * @param newestSnapshot called if the manifest is lost
      */
     public static List<Path> segmentsFrom(
             final Disk disk,
@@ -118,8 +118,8 @@ public final class LogInspector {
         final LogInspector inspector =
                 new LogInspector(disk, directory, DataDirectory.identityOf(disk, dataDirectory), bytes -> {});
         try {
-            inspector.readMarker();
-            if (inspector.markerDamage != null) {
+            inspector.readManifest();
+            if (inspector.manifestDamage != null) {
                 inspector.run(newestSnapshot);
             }
             final List<Path> found = new ArrayList<>();
@@ -179,12 +179,12 @@ public final class LogInspector {
         if (!disk.isDirectory(directory)) {
             throw Damage.missing(directory, "nothing");
         }
-        // Read the marker first: the files then contain at least its durable entries.
-        readMarker();
+        // Read the manifest first: the files then contain at least its durable entries.
+        readManifest();
         final List<Path> files = disk.list(directory).stream()
                 .filter(file -> SegmentLayout.sequence(file.getFileName().toString()) >= 0)
                 .toList();
-        if (markerDamage != null) {
+        if (manifestDamage != null) {
             snapshot = newestSnapshot.get();
             firstSegment = files.isEmpty()
                     ? 1
@@ -207,24 +207,24 @@ public final class LogInspector {
         }
         completeLast();
         reportUnknown();
-        return new LogInspection(markerDamage, baseIndex, baseTerm, durableIndex, reports);
+        return new LogInspection(manifestDamage, baseIndex, baseTerm, durableIndex, reports);
     }
 
-    private void readMarker() {
-        try (LogMarker marker = LogMarker.openToRead(disk, directory, identity)) {
-            lastSegment = marker.lastSegment();
-            durableIndex = marker.durableIndex();
-            begin(marker);
+    private void readManifest() {
+        try (LogManifest manifest = LogManifest.openToRead(disk, directory, identity)) {
+            lastSegment = manifest.lastSegment();
+            durableIndex = manifest.durableIndex();
+            begin(manifest);
             baseKnown = true;
         } catch (final IOException | StorageException e) {
-            markerDamage = e.getMessage();
+            manifestDamage = e.getMessage();
         }
     }
 
-    private void begin(final LogMarker marker) {
-        firstSegment = marker.firstSegment();
-        baseIndex = marker.baseIndex();
-        baseTerm = marker.baseTerm();
+    private void begin(final LogManifest manifest) {
+        firstSegment = manifest.firstSegment();
+        baseIndex = manifest.baseIndex();
+        baseTerm = manifest.baseTerm();
         lastIndex = baseIndex;
         lastTerm = baseTerm;
     }
@@ -270,13 +270,13 @@ public final class LogInspector {
 
     /** Continues at the new start of the log if a running node has removed this segment, and perhaps reused its file. */
     private void followCompaction(final long sequence) throws IOException {
-        if (markerDamage != null) {
+        if (manifestDamage != null) {
             return;
         }
-        try (LogMarker marker = LogMarker.openToRead(disk, directory, identity)) {
-            if (sequence < marker.firstSegment()) {
+        try (LogManifest manifest = LogManifest.openToRead(disk, directory, identity)) {
+            if (sequence < manifest.firstSegment()) {
                 reports.removeIf(report -> report.sequence() >= firstSegment);
-                begin(marker);
+                begin(manifest);
             }
         }
     }
@@ -387,7 +387,7 @@ public final class LogInspector {
     /**
      * Lets the log begin with a segment that does not continue those before it, if the newest snapshot contains all entries up to there. Those
      * segments belong to a log that a snapshot has replaced, or their files were being prepared for reuse, or damage made a gap that does not
-     * matter. Without a marker, the log begins with the first segment that has a header if there is no such segment.
+     * matter. Without a manifest, the log begins with the first segment that has a header if there is no such segment.
      */
     private void findBegin(final SegmentHeader header, final NewestSnapshot newest) {
         final long previousIndex = header.firstIndex() - 1;
@@ -475,17 +475,17 @@ public final class LogInspector {
         }
     }
 
-    /** Marks segments with entries as damaged if the marker does not know them. */
+    /** Marks segments with entries as damaged if the manifest does not know them. */
     private void reportUnknown() throws IOException {
-        if (markerDamage == null) {
-            // Read the marker again: a running node may have added segments meanwhile.
-            try (LogMarker marker = LogMarker.openToRead(disk, directory, identity)) {
-                lastSegment = marker.lastSegment();
+        if (manifestDamage == null) {
+            // Read the manifest again: a running node may have added segments meanwhile.
+            try (LogManifest manifest = LogManifest.openToRead(disk, directory, identity)) {
+                lastSegment = manifest.lastSegment();
             }
         }
         for (int i = 0; i < reports.size(); i++) {
             final SegmentReport report = reports.get(i);
-            if (markerDamage == null && !cut && report.firstIndex() > 0 && report.sequence() > lastSegment) {
+            if (manifestDamage == null && !cut && report.firstIndex() > 0 && report.sequence() > lastSegment) {
                 final FoundDamage damage = new FoundDamage(0, "no segment of this number", "entries", true);
                 reports.set(i, report.as(report.state(), damage));
             }

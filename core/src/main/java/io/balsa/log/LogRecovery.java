@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A <em>torn tail</em>: bytes that were being written when the node stopped, and were never acknowledged. They can only be at the end
- *       of the last segment ({@link AppendBuffer} explains why) and after the last durable entry in the {@link LogMarker}. {@link TornTail}
+ *       of the last segment ({@link AppendBuffer} explains why) and after the last durable entry in the {@link LogManifest}. {@link TornTail}
  *       describes how they look. They are durably set to zero before new entries are appended, so that no later recovery takes an old byte
  *       for a new entry.
  *   <li>Damage: everything else, such as an invalid acknowledged entry, a missing segment or a segment of another node. A cut there would
@@ -54,7 +54,7 @@ final class LogRecovery {
     private final List<Path> leftovers = new ArrayList<>();
     private final RecoveredEntries entries = new RecoveredEntries();
 
-    private @Nullable LogMarker marker;
+    private @Nullable LogManifest manifest;
     private @Nullable LogSegment spare;
     private @Nullable RetiredSegments retired;
     private @Nullable SegmentAllocator allocator;
@@ -102,10 +102,10 @@ final class LogRecovery {
         if (!disk.isDirectory(directory)) {
             throw Damage.missing(directory, "nothing");
         }
-        // A killed process may have left file names that are not durable yet. The marker will rely on them.
+        // A killed process may have left file names that are not durable yet. The manifest will rely on them.
         disk.syncDirectory(directory);
-        final LogMarker read = LogMarker.open(disk, directory, identity);
-        marker = read;
+        final LogManifest read = LogManifest.open(disk, directory, identity);
+        manifest = read;
         durableIndex = read.durableIndex();
         lastIndex = read.baseIndex();
         lastTerm = read.baseTerm();
@@ -114,7 +114,7 @@ final class LogRecovery {
         cutTornTail(last);
         roomToOverwrite = newRoomToOverwrite();
         read.recovered(last.sequence() + (spare == null ? 0 : 1), lastIndex);
-        // Delete leftovers only now: the marker that excludes them may have been only in the page cache.
+        // Delete leftovers only now: the manifest that excludes them may have been only in the page cache.
         for (final Path leftover : leftovers) {
             disk.delete(leftover);
         }
@@ -144,7 +144,7 @@ final class LogRecovery {
         return files;
     }
 
-    private void recoverSegments(final LogMarker read, final List<Path> files) throws IOException {
+    private void recoverSegments(final LogManifest read, final List<Path> files) throws IOException {
         for (int i = 0; i < files.size(); i++) {
             final long sequence = read.firstSegment() + i;
             final Path expected = directory.resolve(SegmentLayout.fileName(sequence));
@@ -270,7 +270,7 @@ final class LogRecovery {
         }
     }
 
-    private void finishCut(final LogMarker read, final LogSegment segment, final SuffixCut cut, final List<Path> later)
+    private void finishCut(final LogManifest read, final LogSegment segment, final SuffixCut cut, final List<Path> later)
             throws IOException {
         durableIndex = Math.min(durableIndex, cut.fromIndex() - 1);
         // Write the record again: it may have been read from the page cache only.
@@ -335,8 +335,8 @@ final class LogRecovery {
         // Close pinned files, too: they will never be unpinned.
         open.closeAll();
         try {
-            if (marker != null) {
-                marker.close();
+            if (manifest != null) {
+                manifest.close();
             }
         } catch (final IOException e) {
             // The caller must get the original cause of the failure.
@@ -358,9 +358,9 @@ final class LogRecovery {
         return open;
     }
 
-    /** Returns the marker. */
-    LogMarker marker() {
-        return Objects.requireNonNull(marker);
+    /** Returns the manifest. */
+    LogManifest manifest() {
+        return Objects.requireNonNull(manifest);
     }
 
     /** Returns the list of old segments whose files can be reused. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Write the mark, unless no entry is lost.
  *   <li>Copy the damaged segments to {@code log/damaged-n}. Move the segments that the log loses there, too, from the last to the first.
- *   <li>Replace each damaged segment with a new file that has the remaining entries, or is empty. Then update the marker.
+ *   <li>Replace each damaged segment with a new file that has the remaining entries, or is empty. Then update the manifest.
  * </ol>
  *
  * <p>Damaged files are never written to. If the disk cannot read a page, the page stays unreadable until all of it is written, which does
@@ -115,7 +115,7 @@ public final class LogRepair {
                 replace(segment);
             }
         }
-        restoreMarker(usable, kept);
+        restoreManifest(usable, kept);
         final long lastIndex;
         try (SegmentedLog log = SegmentedLog.open(disk, directory, identity, config)) {
             lastIndex = log.lastIndex();
@@ -153,9 +153,9 @@ public final class LogRepair {
                 .orElse(1);
     }
 
-    /** Returns whether the damage affects no entry that the log needs. Without a marker, entries may be missing at its end. */
+    /** Returns whether the damage affects no entry that the log needs. Without a manifest, entries may be missing at its end. */
     private static boolean isComplete(final LogInspection usable) {
-        return usable.markerDamage() == null && usable.firstLossy() == null;
+        return usable.manifestDamage() == null && usable.firstLossy() == null;
     }
 
     private long mustCatchUpTo(final LogInspection inspection, final boolean isComplete) throws IOException {
@@ -175,7 +175,7 @@ public final class LogRepair {
                         isComplete,
                         until,
                         removedTo,
-                        directory.resolve(LogMarker.FILE_NAME),
+                        directory.resolve(LogManifest.FILE_NAME),
                         "expected=where the log begins and ends, found=nothing that can be read")
                 : new Outcome(lastIndex, isComplete, until, removedTo, damaged.file(), describe(damaged));
     }
@@ -197,12 +197,12 @@ public final class LogRepair {
         }
     }
 
-    /** Returns the highest index that may have been acknowledged, according to the marker and the entries. */
+    /** Returns the highest index that may have been acknowledged, according to the manifest and the entries. */
     static long highestIndex(final Disk disk, final LogInspection inspection) throws IOException {
         long highest = Math.max(inspection.durableIndex(), inspection.baseIndex());
         // Ignore higher indexes than a segment can contain: they come from payloads that look like frames. If the start
         // of the log is unknown, so are the first indexes.
-        long most = inspection.markerDamage() == null ? inspection.baseIndex() : Long.MAX_VALUE;
+        long most = inspection.manifestDamage() == null ? inspection.baseIndex() : Long.MAX_VALUE;
         for (final SegmentReport segment : inspection.segments()) {
             most = segment.firstIndex() > 0 ? segment.lastIndex() : most;
             if (segment.damage() != null) {
@@ -307,28 +307,28 @@ public final class LogRepair {
         }
     }
 
-    private void restoreMarker(final LogInspection inspection, final List<SegmentReport> kept) throws IOException {
-        try (LogMarker marker = openMarker(inspection, kept)) {
-            marker.compacted(firstSegment(inspection), inspection.baseIndex(), inspection.baseTerm());
+    private void restoreManifest(final LogInspection inspection, final List<SegmentReport> kept) throws IOException {
+        try (LogManifest manifest = openManifest(inspection, kept)) {
+            manifest.compacted(firstSegment(inspection), inspection.baseIndex(), inspection.baseTerm());
             if (kept.isEmpty()) {
-                makeEmptySegment(marker);
+                makeEmptySegment(manifest);
             } else {
-                marker.cut(kept.get(kept.size() - 1).sequence(), lastIndex(inspection, kept));
+                manifest.cut(kept.get(kept.size() - 1).sequence(), lastIndex(inspection, kept));
             }
         }
     }
 
-    private LogMarker openMarker(final LogInspection inspection, final List<SegmentReport> kept) throws IOException {
-        if (inspection.markerDamage() == null) {
-            return LogMarker.open(disk, directory, identity);
+    private LogManifest openManifest(final LogInspection inspection, final List<SegmentReport> kept) throws IOException {
+        if (inspection.manifestDamage() == null) {
+            return LogManifest.open(disk, directory, identity);
         }
         final long first = firstSegment(inspection);
         final long last = kept.isEmpty() ? first : kept.get(kept.size() - 1).sequence();
-        return LogMarker.create(disk, directory, identity, first, last, inspection.baseIndex(), inspection.baseTerm());
+        return LogManifest.create(disk, directory, identity, first, last, inspection.baseIndex(), inspection.baseTerm());
     }
 
-    private void makeEmptySegment(final LogMarker marker) throws IOException {
-        marker.cut(marker.firstSegment(), marker.baseIndex());
-        SegmentAllocator.makeFirst(disk, directory, identity, config, marker);
+    private void makeEmptySegment(final LogManifest manifest) throws IOException {
+        manifest.cut(manifest.firstSegment(), manifest.baseIndex());
+        SegmentAllocator.makeFirst(disk, directory, identity, config, manifest);
     }
 }

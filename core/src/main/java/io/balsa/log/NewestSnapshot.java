@@ -8,7 +8,7 @@ import java.nio.file.Path;
  *
  * <p>The log may begin earlier, but not later: otherwise entries between the two would be missing. A node publishes a snapshot before it
  * removes the log entries that the snapshot contains, and before it replaces the log with an empty one. So this rule also shows which
- * segments belong to the log if the {@link LogMarker} is lost.
+ * segments belong to the log if the {@link LogManifest} is lost.
  *
  * @param index of the entry, 0 if there is no snapshot
  * @param term of the entry, 0 if there is no snapshot

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Segments that the log no longer needs, and whose files wait to be reused.
  *
- * <p>The order matters. First, the marker durably records that the log begins after these segments. Only then are their files reused or
+ * <p>The order matters. First, the manifest durably records that the log begins after these segments. Only then are their files reused or
  * deleted. After a crash in between, recovery recognizes the files as leftovers. The deletions are not synced. If a power cut brings a file
  * back, it is again recognized as a leftover, because no later segment gets its number.
  *
@@ -28,15 +28,15 @@ final class RetiredSegments {
     private static final int FREE_PART = 4;
 
     private final Disk disk;
-    private final LogMarker marker;
+    private final LogManifest manifest;
     private final Queue<LogSegment> waiting = new ConcurrentLinkedQueue<>();
     private final Queue<LogSegment> reusable = new ConcurrentLinkedQueue<>();
     private volatile @Nullable LogSegment first;
     private volatile boolean isReused = true;
 
-    RetiredSegments(final Disk disk, final LogMarker marker) {
+    RetiredSegments(final Disk disk, final LogManifest manifest) {
         this.disk = disk;
-        this.marker = marker;
+        this.manifest = manifest;
     }
 
     /**
@@ -73,8 +73,8 @@ final class RetiredSegments {
         if (oldest == null || begin == null) {
             return false;
         }
-        if (oldest.sequence() >= marker.firstSegment()) {
-            marker.compacted(begin.sequence(), begin.firstIndex() - 1, begin.previousTerm());
+        if (oldest.sequence() >= manifest.firstSegment()) {
+            manifest.compacted(begin.sequence(), begin.firstIndex() - 1, begin.previousTerm());
             return true;
         }
         waiting.remove();
@@ -92,8 +92,8 @@ final class RetiredSegments {
      * as removed ones, and an old entry could be taken for a new one.
      */
     private boolean isWanted(final LogSegment segment) {
-        return segment.lastIndex() <= marker.baseIndex()
-                && reusable.size() <= marker.lastSegment() - marker.firstSegment()
+        return segment.lastIndex() <= manifest.baseIndex()
+                && reusable.size() <= manifest.lastSegment() - manifest.firstSegment()
                 && (long) reusable.size() * segment.capacity()
                         <= disk.freeBytes(directoryOf(segment)).getAsLong() / FREE_PART;
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Entries that are appended together go into the same segment: a single entry, or all entries of a message, whose room is checked first.
  * If they are longer than a segment, this segment and all later ones become longer. A spare that is too short is replaced by a rename, so
- * the file named by the marker always exists.
+ * the file named by the manifest always exists.
  *
  * <p>Threading: safe for all threads. The {@link SegmentAgent} calls {@link #step}, and the appender calls the other methods.
  */
@@ -42,7 +42,7 @@ final class SegmentAllocator {
     private final Path directory;
     private final StorageIdentity identity;
     private final OpenSegments open;
-    private final LogMarker marker;
+    private final LogManifest manifest;
     private final RetiredSegments retired;
     private final RoomToOverwrite roomToOverwrite;
     private final StaleSectors stale = new StaleSectors();
@@ -69,7 +69,7 @@ final class SegmentAllocator {
             final Path directory,
             final StorageIdentity identity,
             final OpenSegments open,
-            final LogMarker marker,
+            final LogManifest manifest,
             final RetiredSegments retired,
             final RoomToOverwrite roomToOverwrite,
             final int segmentBytes) {
@@ -77,14 +77,14 @@ final class SegmentAllocator {
         this.directory = directory;
         this.identity = identity;
         this.open = open;
-        this.marker = marker;
+        this.manifest = manifest;
         this.retired = retired;
         this.roomToOverwrite = roomToOverwrite;
         this.segmentBytes = segmentBytes;
     }
 
     /**
-     * Creates the marker and the first, empty segment of a new log.
+     * Creates the manifest and the first, empty segment of a new log.
      *
      * @param directory created if it is missing, otherwise emptied
      * @throws StorageException if the log cannot be created, for example because the disk is full
@@ -95,8 +95,8 @@ final class SegmentAllocator {
             for (final Path file : disk.list(directory)) {
                 disk.delete(file);
             }
-            try (LogMarker marker = LogMarker.create(disk, directory, identity)) {
-                makeFirst(disk, directory, identity, config, marker);
+            try (LogManifest manifest = LogManifest.create(disk, directory, identity)) {
+                makeFirst(disk, directory, identity, config, manifest);
             }
         } catch (final IOException e) {
             throw StorageException.of("log cannot be made", directory, e);
@@ -109,17 +109,17 @@ final class SegmentAllocator {
             final Path directory,
             final StorageIdentity identity,
             final LogConfig config,
-            final LogMarker marker) {
+            final LogManifest manifest) {
         final SegmentAllocator allocator = new SegmentAllocator(
                 disk,
                 directory,
                 identity,
                 new OpenSegments(config.maxMappedSegments()),
-                marker,
-                new RetiredSegments(disk, marker),
+                manifest,
+                new RetiredSegments(disk, manifest),
                 new RoomToOverwrite(() -> Long.MAX_VALUE, 0),
                 config.segmentBytes());
-        allocator.continueAt(marker.firstSegment(), null);
+        allocator.continueAt(manifest.firstSegment(), null);
         allocator.makeSpare();
         allocator.close();
     }
@@ -275,7 +275,7 @@ final class SegmentAllocator {
     }
 
     /**
-     * Durably makes a segment the last one. Updates the marker first, then removes the spare and all later segments. This is done in one
+     * Durably makes a segment the last one. Updates the manifest first, then removes the spare and all later segments. This is done in one
      * call, because the next spare gets the number of the first removed segment.
      *
      * @param sequence number of the segment
@@ -283,7 +283,7 @@ final class SegmentAllocator {
      * @param later the segments after it
      */
     synchronized void cut(final long sequence, final long lastIndex, final LogSegment[] later) throws IOException {
-        marker.cut(sequence, lastIndex);
+        manifest.cut(sequence, lastIndex);
         final LogSegment finished = spare;
         if (finished != null) {
             spare = null;
@@ -327,7 +327,7 @@ final class SegmentAllocator {
     synchronized void restart(final LogSegment only, final long index, final long term) throws IOException {
         cut(only.sequence(), only.firstIndex() - 1, new LogSegment[0]);
         only.clearHeader();
-        marker.reset(only.sequence(), index, term);
+        manifest.reset(only.sequence(), index, term);
         only.begin(index + 1, term);
         taken = only;
     }
@@ -461,7 +461,7 @@ final class SegmentAllocator {
         boolean done = false;
         try {
             disk.syncDirectory(directory);
-            marker.segmentMade(nextSequence);
+            manifest.segmentMade(nextSequence);
             done = true;
         } catch (final FileSystemException e) {
             // The directory could not even be opened, so no sync failed.

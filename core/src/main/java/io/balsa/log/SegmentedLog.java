@@ -44,7 +44,7 @@ public final class SegmentedLog implements LogStore {
     private final LogRoom room;
     private final RangeReader ranges;
     private final OpenSegments open;
-    private final LogMarker marker;
+    private final LogManifest manifest;
     private final RetiredSegments retired;
     private final RecoveredEntries recoveredEntries;
     private final FrameChecksum checksum = new FrameChecksum();
@@ -64,7 +64,7 @@ public final class SegmentedLog implements LogStore {
         condition = new LogCondition(directory);
         segments = new SegmentList(recovery.segments());
         open = recovery.open();
-        marker = recovery.marker();
+        manifest = recovery.manifest();
         retired = recovery.retired();
         allocator = recovery.allocator();
         recoveredEntries = recovery.entries();
@@ -302,7 +302,7 @@ public final class SegmentedLog implements LogStore {
         cut.begin(segment);
         final LogSegment[] dropped = segments.dropAfter(segment);
         if (dropped.length == 0) {
-            marker.cut(cut.fromIndex() - 1);
+            manifest.cut(cut.fromIndex() - 1);
         } else {
             allocator.cut(segment.sequence(), cut.fromIndex() - 1, dropped);
         }
@@ -338,7 +338,7 @@ public final class SegmentedLog implements LogStore {
         next.begin(index + 1, term);
         ranges.forget();
         alone("reset", index, baseIndex -> {
-            marker.reset(next.sequence(), baseIndex, term);
+            manifest.reset(next.sequence(), baseIndex, term);
             tail.restart(next);
             retired.add(segments.replaceAll(next), next);
             lastIndex = baseIndex;
@@ -410,7 +410,7 @@ public final class SegmentedLog implements LogStore {
         final long covered = (long) LAST_INDEX.getAcquire(this);
         tail.write();
         segments.force();
-        marker.synced(covered);
+        manifest.synced(covered);
     }
 
     @Override
@@ -427,7 +427,7 @@ public final class SegmentedLog implements LogStore {
     public void checkpoint() {
         condition.requireUsable();
         try {
-            marker.checkpoint();
+            manifest.checkpoint();
         } catch (final IOException e) {
             throw condition.fail("checkpoint", e);
         }
@@ -467,7 +467,7 @@ public final class SegmentedLog implements LogStore {
             segment.discard();
         }
         open.closeAll();
-        marker.close();
+        manifest.close();
     }
 
     /** Returns the resources that the log uses. Any thread. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Write the record "cut from here" to the header page of the segment.
- *   <li>Lower the last durable entry in the marker, delete all later segments and set the removed bytes to zero.
+ *   <li>Lower the last durable entry in the manifest, delete all later segments and set the removed bytes to zero.
  *   <li>Set the record to zero.
  * </ol>
  *

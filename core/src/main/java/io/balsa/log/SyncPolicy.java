@@ -1,7 +1,7 @@
 package io.balsa.log;
 
 /**
- * Defines when an entry counts as stored, and so what an acknowledgement promises. Hard state, segment headers and the marker of the log
+ * Defines when an entry counts as stored, and so what an acknowledgement promises. Hard state, segment headers and the manifest of the log
  * are synced with every policy.
  */
 public enum SyncPolicy {

@@ -17,8 +17,8 @@ import org.agrona.DirectBuffer;
  * <p>A piece has {@link #PIECE_LENGTH} bytes, which is less than a sector. A disk writes whole sectors, but Linux allows changes to a page
  * while the disk reads it from memory. So a sector can contain only part of the next entries, in units of a cache line.
  *
- * <p>This applies only to entries that are not yet durable according to the {@link LogMarker}. One case stays ambiguous: an entry that was
- * acknowledged after the marker was last synced, less than a second before the power cut. If such an entry is damaged, it counts as torn in
+ * <p>This applies only to entries that are not yet durable according to the {@link LogManifest}. One case stays ambiguous: an entry that was
+ * acknowledged after the manifest was last synced, less than a second before the power cut. If such an entry is damaged, it counts as torn in
  * three cases: it is the last one, a piece of it is zero, or one of its sectors equals the old content of a reused file.
  */
 final class TornTail {

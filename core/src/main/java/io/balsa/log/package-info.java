@@ -10,7 +10,7 @@
  * <ul>
  *   <li>A <em>segment</em> is one file of the log. The <em>active</em> segment is the last one with entries, and the <em>spare</em> is the
  *       prepared file for the next one.
- *   <li>The <em>marker</em> is a small file that records which segments belong to the log and how many entries are durable.
+ *   <li>The <em>manifest</em> is the small file {@code marker}. It records which segments belong to the log and how many entries are durable.
  *   <li>To <em>cut</em> the log is to remove its last entries.
  *   <li>A <em>torn</em> write is one that a power cut interrupted.
  * </ul>
@@ -19,8 +19,8 @@
  *
  * <p>The log grows at the end of the active segment, through an {@link io.balsa.log.AppendBuffer}. A {@link io.balsa.log.SuffixCut} removes
  * entries at the end. Entries at the start are removed in whole segments. The appender forgets them at once. The segment agent first
- * updates the {@link io.balsa.log.LogMarker}, and then reuses or deletes the files, one step at a time. To replace the log after a
- * snapshot, a single durable write of the marker names a new, empty segment as the first one. If the marker is lost, the newest snapshot shows
+ * updates the {@link io.balsa.log.LogManifest}, and then reuses or deletes the files, one step at a time. To replace the log after a
+ * snapshot, a single durable write of the manifest names a new, empty segment as the first one. If the manifest is lost, the newest snapshot shows
  * which segments belong to the log ({@link io.balsa.log.NewestSnapshot}).
  *
  * <p>A new file is expensive, because it must first be filled with zeroes. These zeroes show recovery which sectors were never written. So
@@ -47,24 +47,24 @@
  * <h2>Order of durable changes</h2>
  *
  * <pre>
- *   sync             sync the entries; then set the last durable entry in the marker, without a sync
- *   next segment     zeroes, synced step by step, or checksums of a reused file; name and directory; marker; header, before
+ *   sync             sync the entries; then set the last durable entry in the manifest, without a sync
+ *   next segment     zeroes, synced step by step, or checksums of a reused file; name and directory; manifest; header, before
  *                    the first entry
- *   cut              record of the cut; marker; delete later files, except one for the next segment; zeroes; clear the record: each
+ *   cut              record of the cut; manifest; delete later files, except one for the next segment; zeroes; clear the record: each
  *                    step durable before the next
- *   compact          marker; then reuse or delete the files, without a sync
- *   reset            next segment as above; marker; then delete the files, without a sync
- *   restart          cut all entries; remove the header; marker: each step durable before the next. Only if a full disk has no space
+ *   compact          manifest; then reuse or delete the files, without a sync
+ *   reset            next segment as above; manifest; then delete the files, without a sync
+ *   restart          cut all entries; remove the header; manifest: each step durable before the next. Only if a full disk has no space
  *                    for a reset
- *   each second      sync the marker
- *   recovery         finish interrupted changes; remove a torn tail; write again what the marker does not know to be durable;
- *                    marker; then delete files that do not belong to the log
+ *   each second      sync the manifest
+ *   recovery         finish interrupted changes; remove a torn tail; write again what the manifest does not know to be durable;
+ *                    manifest; then delete files that do not belong to the log
  * </pre>
  *
  * <p>Recovery writes such entries again because of failed syncs. After one, the page cache of Linux may hold bytes that are not on the disk
  * but count as saved. The next process would read them, and a sync alone would not write them.
  *
- * <p>After each sync, and before it is reported to anyone, the marker is updated by a single store into memory that is shared with the page
+ * <p>After each sync, and before it is reported to anyone, the manifest is updated by a single store into memory that is shared with the page
  * cache ({@link io.balsa.disk.DiskWord}). A write call would delay the next sync, and another sync would double the cost.
  *
  * <h2>How bytes reach the disk</h2>
@@ -81,9 +81,9 @@
  * <h2>What recovery can and cannot detect</h2>
  *
  * <ul>
- *   <li>After the process has ended, the marker is exact. Every entry up to it must be valid; otherwise the node does not start. Invalid
+ *   <li>After the process has ended, the manifest is exact. Every entry up to it must be valid; otherwise the node does not start. Invalid
  *       bytes after it were never acknowledged.
- *   <li>After a power cut, the marker is at most a second old. Up to it, the same rule applies. After it, valid entries are kept. The first
+ *   <li>After a power cut, the manifest is at most a second old. Up to it, the same rule applies. After it, valid entries are kept. The first
  *       invalid entry is removed if it is the last one or a piece of it is missing ({@link io.balsa.log.TornTail}). Otherwise, the node
  *       does not start.
  *   <li>So entries are ambiguous if they were acknowledged in the last second before a power cut. If such an entry is damaged, it counts as
@@ -91,7 +91,7 @@
  *       content. The node reports what it removed ({@link io.balsa.log.CutTail}).
  *   <li>A payload may itself contain a valid log entry. If an old one has exactly the next index and term, and is exactly at the place of a
  *       torn write, recovery takes it for the next entry. This can only affect applications that store entries of such a log as commands.
- *   <li>If a disk confirms a sync but loses the data, recovery notices it only if the marker survived.
+ *   <li>If a disk confirms a sync but loses the data, recovery notices it only if the manifest survived.
  * </ul>
  *
  * <p>Recovery verifies every byte of every entry at each start. With checkpoints it could skip some, but then damage would remain

@@ -80,7 +80,7 @@ class LogCompactionTest {
             log.compactPrefix(50);
 
             assertThat(disk.operations()).isEqualTo(before);
-            assertThat(log.prepare()).as("the marker first").isTrue();
+            assertThat(log.prepare()).as("the manifest first").isTrue();
             assertThat(disk.list(LogFixture.DIRECTORY)).hasSize(7);
             prepareAll(log);
             assertThat(disk.exists(segment(2))).as("waits to be reused").isTrue();
@@ -99,7 +99,7 @@ class LogCompactionTest {
         log.force();
         prepareAll(log);
         log.compactPrefix(40);
-        assertThat(log.prepare()).as("the marker").isTrue();
+        assertThat(log.prepare()).as("the manifest").isTrue();
         final SimDisk found = disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1));
         assertThat(found.exists(segment(1))).isTrue();
 

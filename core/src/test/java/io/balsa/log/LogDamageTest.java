@@ -29,7 +29,7 @@ class LogDamageTest {
     /** All zeroes after the entries are equivalent, so not every one of them is tried. */
     private static final int STRIDE_IN_ZEROES = 127;
 
-    /** Every byte of the headers and the marker is tried. Of the entries, every third byte is tried, or every byte in the long run. */
+    /** Every byte of the headers and the manifest is tried. Of the entries, every third byte is tried, or every byte in the long run. */
     private static final int STRIDE = Boolean.getBoolean("balsa.long") ? 1 : 3;
 
     private final SimDisk disk = new SimDisk();
@@ -92,7 +92,7 @@ class LogDamageTest {
                 at += isZeroAround(whole, at) ? STRIDE_IN_ZEROES : at < SegmentLayout.FRAMES_OFFSET ? 1 : STRIDE;
             }
         }
-        assertThat(opened).as("one slot of the marker, padding, unused zeroes").isPositive();
+        assertThat(opened).as("one slot of the manifest, padding, unused zeroes").isPositive();
         assertThat(refused).as("at least the flipped bytes in 26 large entries").isGreaterThan(26 * 1000 / STRIDE);
     }
 
@@ -204,12 +204,12 @@ class LogDamageTest {
     }
 
     @Test
-    void shouldNotOpenWhenTheMarkerIsAnOlderCopyWhoseSegmentsAreGone() {
+    void shouldNotOpenWhenTheManifestIsAnOlderCopyWhoseSegmentsAreGone() {
         final SimDisk later = copy();
         try (SegmentedLog log = open(later)) {
             log.compactPrefix(log.lastIndex());
         }
-        later.damage(DIRECTORY.resolve(LogMarker.FILE_NAME), 0, disk.contentOf(DIRECTORY.resolve(LogMarker.FILE_NAME)));
+        later.damage(DIRECTORY.resolve(LogManifest.FILE_NAME), 0, disk.contentOf(DIRECTORY.resolve(LogManifest.FILE_NAME)));
 
         assertThat(outcome(later, "older marker"))
                 .contains("missing", segment(2).toString());
@@ -223,7 +223,7 @@ class LogDamageTest {
         try (SegmentedLog log = SegmentedLog.open(other, DIRECTORY, older, LogFixture.CONFIG)) {
             LogFixture.append(log, 40, 1, 1000);
         }
-        for (final Path file : List.of(segment(2), segment(4), DIRECTORY.resolve(LogMarker.FILE_NAME))) {
+        for (final Path file : List.of(segment(2), segment(4), DIRECTORY.resolve(LogManifest.FILE_NAME))) {
             final SimDisk damaged = copy();
             damaged.damage(file, 0, other.contentOf(file));
 

@@ -60,7 +60,7 @@ class LogFaultTest {
                 final boolean refused = failsToOpen(copy);
                 failed = copy.hasFailed();
 
-                // Only one of the marker's two slots is needed. They are read after the file was opened twice.
+                // Only one of the manifest's two slots is needed. They are read after the file was opened twice.
                 final boolean isSpared = reading && (number == 3 || number == 4);
                 assertThat(refused).as("read or operation %d", number).isEqualTo(failed && !isSpared);
                 log.check(open(copy.afterPowerCut(Survival.ANY, new Random(number))), "error " + number);
@@ -208,7 +208,7 @@ class LogFaultTest {
         disk.lieOnForceOf(".log");
         LogFixture.append(log, 20, 1, 100);
         log.force();
-        // Creates the next segment, which also syncs the marker.
+        // Creates the next segment, which also syncs the manifest.
         while (log.prepare()) {
             assertThat(log.lastIndex()).isEqualTo(23);
         }

@@ -146,8 +146,8 @@ class LogRollTest {
             left.set(LogRoom.LEAST_BYTES_TO_OVERWRITE - 1);
             prepareAll(log);
 
-            final int segmentsAndMarker = log.segments().all().length + 2;
-            assertThat(disk.files().size()).isLessThan(fileCount).isEqualTo(segmentsAndMarker);
+            final int segmentsAndManifest = log.segments().all().length + 2;
+            assertThat(disk.files().size()).isLessThan(fileCount).isEqualTo(segmentsAndManifest);
         }
     }
 

@@ -88,7 +88,7 @@ class LogSalvageTest {
     }
 
     @Test
-    void shouldKeepAllEntriesWhenTheMarkerIsLostWhileAFileIsPreparedForReuse() throws IOException {
+    void shouldKeepAllEntriesWhenTheManifestIsLostWhileAFileIsPreparedForReuse() throws IOException {
         boolean cut = true;
         for (int operation = 1; cut; operation++) {
             final SimDisk killed = new SimDisk();
@@ -105,7 +105,7 @@ class LogSalvageTest {
 
     /** The files of the replaced log are reused or deleted later, in any order. */
     @Test
-    void shouldKeepTheLogAfterASnapshotWhenTheMarkerIsLostBeforeTheOldFilesAreRemoved() throws IOException {
+    void shouldKeepTheLogAfterASnapshotWhenTheManifestIsLostBeforeTheOldFilesAreRemoved() throws IOException {
         boolean cut = true;
         for (int operation = 1; cut; operation++) {
             final SimDisk killed = new SimDisk();
@@ -202,7 +202,7 @@ class LogSalvageTest {
 
     /** The end of a log that a snapshot replaces is no longer needed, so it is not synced. */
     @Test
-    void shouldKeepTheLogAfterASnapshotWhenTheMarkerIsLostAndTheOldLogIsTorn() throws IOException {
+    void shouldKeepTheLogAfterASnapshotWhenTheManifestIsLostAndTheOldLogIsTorn() throws IOException {
         try (DataDirectory directory = open(disk);
                 SegmentedLog log = directory.openLog()) {
             append(log, 35, 1, 1000);
@@ -231,7 +231,7 @@ class LogSalvageTest {
 
     /** Some of the files after the cut may still exist, and the removed entries are before them. */
     @Test
-    void shouldKeepTheLogBeforeACutWhenTheMarkerIsLostBeforeLaterFilesAreDeleted() throws IOException {
+    void shouldKeepTheLogBeforeACutWhenTheManifestIsLostBeforeLaterFilesAreDeleted() throws IOException {
         boolean cut = true;
         for (int operation = 1; cut; operation++) {
             final SimDisk killed = new SimDisk();

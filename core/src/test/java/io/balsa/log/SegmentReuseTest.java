@@ -128,7 +128,7 @@ class SegmentReuseTest {
                             .isTrue();
                 }
             }
-            assertThat(disk.list(DIRECTORY)).as("two segments and the marker").hasSize(3);
+            assertThat(disk.list(DIRECTORY)).as("two segments and the manifest").hasSize(3);
         }
     }
 

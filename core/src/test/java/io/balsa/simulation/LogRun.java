@@ -31,7 +31,7 @@ final class LogRun {
     private static final Path ROOT = SimSettings.directoryOf(1);
     private static final Path LOG = ROOT.resolve(Damage.LOG_DIRECTORY);
     private static final Path MARKER = LOG.resolve("marker");
-    /** Fraction of damages that affect the marker, which is only one file among many segments. */
+    /** Fraction of damages that affect the manifest, which is only one file among many segments. */
     private static final double MARKER_SHARE = 0.2;
 
     private static final int SIZES = 4;
@@ -41,7 +41,7 @@ final class LogRun {
     private final SimRandom random;
     private LogModel model = new LogModel();
     private SimDisk disk = new SimDisk();
-    /** The last durable entry according to the marker, at the time of the last damage. */
+    /** The last durable entry according to the manifest, at the time of the last damage. */
     private long markedIndex;
 
     /** Damage that was not detected yet. */
@@ -112,7 +112,7 @@ final class LogRun {
     }
 
     /**
-     * Returns whether only the end of a log is left that the snapshot has replaced. The new log was still empty, and only the marker knew of
+     * Returns whether only the end of a log is left that the snapshot has replaced. The new log was still empty, and only the manifest knew of
      * it. The node then says that a snapshot is missing, and must be replaced.
      */
     private boolean isOfBefore(final SegmentedLog log) {
@@ -147,7 +147,7 @@ final class LogRun {
         try {
             final SegmentedLog log = directory.openLog();
             if (injury != null) {
-                // Entries that are not durable according to the marker may count as torn.
+                // Entries that are not durable according to the manifest may count as torn.
                 model.onDamaged(Math.max(injury.keptIndex(), markedIndex));
                 // An unreadable page that was never read is not detected yet.
                 damaged = isPageWorn && disk.exists(injury.path()) ? injury : null;

@@ -56,7 +56,7 @@ record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots)
         add(problems, directory.catchUpDamage());
         problems.addAll(directory.otherDamage());
         final LogInspection log = directory.log();
-        add(problems, log.markerDamage());
+        add(problems, log.manifestDamage());
         for (final SegmentReport segment : log.segments()) {
             add(problems, problemOf(segment));
         }

@@ -53,7 +53,7 @@ final class DataReportText {
     }
 
     private static String marker(final LogInspection log) {
-        return log.markerDamage() != null
+        return log.manifestDamage() != null
                 ? "damaged"
                 : "log begins after index " + log.baseIndex() + " of term " + log.baseTerm()
                         + ", known to be durable up to index " + log.durableIndex();

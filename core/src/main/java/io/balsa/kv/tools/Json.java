@@ -107,7 +107,7 @@ final class Json {
     }
 
     private static void put(final ObjectNode node, final LogInspection log) {
-        node.put("markerWhole", log.markerDamage() == null)
+        node.put("markerWhole", log.manifestDamage() == null)
                 .put("baseIndex", log.baseIndex())
                 .put("baseTerm", log.baseTerm())
                 .put("durableIndex", log.durableIndex());

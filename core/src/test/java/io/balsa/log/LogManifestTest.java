@@ -19,19 +19,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LogMarkerTest {
-    private static final Path FILE = DIRECTORY.resolve(LogMarker.FILE_NAME);
+class LogManifestTest {
+    private static final Path FILE = DIRECTORY.resolve(LogManifest.FILE_NAME);
 
     private final SimDisk disk = new SimDisk();
 
-    private LogMarker create() throws IOException {
+    private LogManifest create() throws IOException {
         disk.createDirectories(DIRECTORY);
-        return LogMarker.create(disk, DIRECTORY, IDENTITY);
+        return LogManifest.create(disk, DIRECTORY, IDENTITY);
     }
 
-    private static LogMarker open(final Disk found) {
+    private static LogManifest open(final Disk found) {
         try {
-            return LogMarker.open(found, DIRECTORY, IDENTITY);
+            return LogManifest.open(found, DIRECTORY, IDENTITY);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -39,18 +39,18 @@ class LogMarkerTest {
 
     @Test
     void shouldHaveTheLastSyncAfterAKillAndTheLastSyncedChangeAfterAPowerCut() throws IOException {
-        final LogMarker marker = create();
-        marker.synced(5);
-        marker.segmentMade(2);
+        final LogManifest manifest = create();
+        manifest.synced(5);
+        manifest.segmentMade(2);
         final long before = disk.operations();
-        marker.synced(9);
-        marker.synced(9);
-        marker.synced(8);
+        manifest.synced(9);
+        manifest.synced(9);
+        manifest.synced(8);
 
         assertThat(disk.operations()).as("one write and no sync").isEqualTo(before + 1);
         assertThat(open(disk.afterPowerCut(Survival.ALL, new Random(1))).durableIndex())
                 .isEqualTo(9);
-        final LogMarker found = open(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1)));
+        final LogManifest found = open(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1)));
         assertThat(found.durableIndex()).isEqualTo(5);
         assertThat(found.lastSegment()).isEqualTo(2);
     }
@@ -58,16 +58,16 @@ class LogMarkerTest {
     /** The consensus thread cuts and compacts, while another thread calls checkpoint. */
     @Test
     void shouldFailBothCallsWhenTheDiskFailsOnceDuringAChangeAndACheckpoint() throws IOException {
-        final LogMarker marker = create();
-        marker.synced(5);
+        final LogManifest manifest = create();
+        manifest.synced(5);
         disk.duringForce(path -> {
             disk.duringForce(null);
-            disk.failForceOf(LogMarker.FILE_NAME);
-            assertThatThrownBy(marker::checkpoint).isInstanceOf(IOException.class);
+            disk.failForceOf(LogManifest.FILE_NAME);
+            assertThatThrownBy(manifest::checkpoint).isInstanceOf(IOException.class);
             disk.failForceOf(null);
         });
 
-        assertThatThrownBy(() -> marker.segmentMade(2)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> manifest.segmentMade(2)).isInstanceOf(IOException.class);
     }
 
     /** A reported sync may already have been reported to other nodes. */
@@ -77,16 +77,16 @@ class LogMarkerTest {
         boolean killed = true;
         for (int operation = 1; killed; operation++) {
             final SimDisk fresh = disk.afterPowerCut(Survival.ALL, new Random(1));
-            final LogMarker marker = open(fresh);
+            final LogManifest manifest = open(fresh);
             fresh.cutPowerAfter(operation);
             long told = 0;
             killed = false;
             try {
                 for (int i = 1; i <= 4; i++) {
-                    marker.synced(2L * i - 1);
+                    manifest.synced(2L * i - 1);
                     told = 2L * i - 1;
-                    marker.segmentMade(1 + i);
-                    marker.synced(2L * i);
+                    manifest.segmentMade(1 + i);
+                    manifest.synced(2L * i);
                     told = 2L * i;
                 }
             } catch (final PowerCut e) {
@@ -102,10 +102,10 @@ class LogMarkerTest {
 
     @Test
     void shouldUseTheLastSyncedChangeWhenTheRecordOfTheLastSyncIsDamaged() throws IOException {
-        final LogMarker marker = create();
-        marker.synced(5);
-        marker.segmentMade(2);
-        marker.synced(9);
+        final LogManifest manifest = create();
+        manifest.synced(5);
+        manifest.segmentMade(2);
+        manifest.synced(9);
         final byte[] content = disk.contentOf(FILE);
         for (int position = content.length - Long.BYTES; position < content.length; position++) {
             final SimDisk damaged = disk.afterPowerCut(Survival.ALL, new Random(1));
@@ -121,12 +121,12 @@ class LogMarkerTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void shouldUseTheOtherSlotWhenOneCannotBeRead(final int slot) throws IOException {
-        final LogMarker marker = create();
-        marker.synced(5);
-        marker.segmentMade(2);
+        final LogManifest manifest = create();
+        manifest.synced(5);
+        manifest.segmentMade(2);
         disk.wearOut(FILE, slot * TwoSlotFile.SLOT_LENGTH);
 
-        final LogMarker found = open(disk);
+        final LogManifest found = open(disk);
         found.recovered(2, 7);
 
         assertThat(found.durableIndex()).isEqualTo(7);
@@ -136,13 +136,13 @@ class LogMarkerTest {
 
     @Test
     void shouldSaveTheLastSyncWhenAnotherEntryWithItsIndexWasSavedBefore() throws IOException {
-        final LogMarker marker = create();
-        marker.synced(9);
-        marker.checkpoint();
-        marker.cut(7);
-        marker.synced(9);
+        final LogManifest manifest = create();
+        manifest.synced(9);
+        manifest.checkpoint();
+        manifest.cut(7);
+        manifest.synced(9);
 
-        marker.checkpoint();
+        manifest.checkpoint();
 
         assertThat(open(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1))).durableIndex())
                 .isEqualTo(9);
@@ -151,15 +151,15 @@ class LogMarkerTest {
     /** The disk lost the slots but kept the word, which then does not belong to the next slots. */
     @Test
     void shouldIgnoreTheRecordOfASyncWhenItsSlotsWereLost() throws IOException {
-        final LogMarker marker = create();
+        final LogManifest manifest = create();
         final byte[] content = disk.contentOf(FILE);
-        marker.segmentMade(2);
-        marker.synced(97);
+        manifest.segmentMade(2);
+        manifest.synced(97);
         final byte[] later = disk.contentOf(FILE);
         System.arraycopy(later, later.length - Long.BYTES, content, content.length - Long.BYTES, Long.BYTES);
         disk.replace(FILE, content);
 
-        final LogMarker found = open(disk);
+        final LogManifest found = open(disk);
         assertThat(found.durableIndex()).isZero();
         found.cut(0);
 
@@ -168,13 +168,13 @@ class LogMarkerTest {
 
     @Test
     void shouldKeepTheLastSegmentWhenOnlyEntriesAreCut() throws IOException {
-        final LogMarker marker = create();
-        marker.synced(9);
-        marker.segmentMade(2);
+        final LogManifest manifest = create();
+        manifest.synced(9);
+        manifest.segmentMade(2);
 
-        marker.cut(4);
+        manifest.cut(4);
 
-        final LogMarker found = open(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1)));
+        final LogManifest found = open(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(1)));
         assertThat(found.lastSegment()).isEqualTo(2);
         assertThat(found.durableIndex()).isEqualTo(4);
     }
@@ -187,23 +187,23 @@ class LogMarkerTest {
         for (int operation = 1; cut; operation++) {
             for (int seed = 0; seed < 8; seed++) {
                 final SimDisk fresh = disk.afterPowerCut(Survival.ALL, new Random(1));
-                final LogMarker marker = open(fresh);
+                final LogManifest manifest = open(fresh);
                 fresh.cutPowerAfter(operation);
                 long promised = 0;
                 long asked = 0;
                 cut = false;
                 try {
                     for (int i = 1; i <= 3; i++) {
-                        marker.synced(10L * i);
+                        manifest.synced(10L * i);
                         asked = i;
-                        marker.compacted(1 + i, 10L * i - 5, i);
+                        manifest.compacted(1 + i, 10L * i - 5, i);
                         promised = i;
                     }
                 } catch (final PowerCut e) {
                     cut = true;
                 }
 
-                final LogMarker found = open(fresh.afterPowerCut(survival, new Random(seed)));
+                final LogManifest found = open(fresh.afterPowerCut(survival, new Random(seed)));
                 assertThat(found.firstSegment() - 1)
                         .as("operation %d", operation)
                         .isBetween(promised, asked);
@@ -215,11 +215,11 @@ class LogMarkerTest {
 
     @Test
     void shouldIgnoreAnEarlierCompactionAfterALaterOne() throws IOException {
-        final LogMarker marker = create();
-        marker.compacted(7, 70, 3);
-        marker.compacted(4, 40, 2);
+        final LogManifest manifest = create();
+        manifest.compacted(7, 70, 3);
+        manifest.compacted(4, 40, 2);
 
-        final LogMarker found = open(disk);
+        final LogManifest found = open(disk);
         assertThat(found.firstSegment()).isEqualTo(7);
         assertThat(found.baseIndex()).isEqualTo(70);
         assertThat(found.durableIndex())

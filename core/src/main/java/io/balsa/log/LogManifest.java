@@ -20,9 +20,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file {@code marker}. It records which segments belong to the log and how many entries are known to be durable.
+ * The manifest of the log, in the file {@code marker}. It records which segments belong to the log and how many entries are known to be durable.
  *
- * <p>The marker stores three facts that the segments themselves cannot tell:
+ * <p>The manifest stores three facts that the segments themselves cannot tell:
  *
  * <ul>
  *   <li>The start of the log. So removing a prefix, or replacing the log after a snapshot, is one durable step, no matter how many files it
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: safe for all threads. Errors: {@link IOException} naming the file.
  */
-final class LogMarker implements AutoCloseable {
+final class LogManifest implements AutoCloseable {
     /** The name of the file in the log's directory. */
     static final String FILE_NAME = "marker";
 
@@ -81,26 +81,26 @@ final class LogMarker implements AutoCloseable {
     /** Initially true, because the last writes of an earlier process may only be in the page cache. */
     private boolean unforced = true;
 
-    private LogMarker(final Disk disk, final StorageIdentity identity, final TwoSlotFile file) {
+    private LogManifest(final Disk disk, final StorageIdentity identity, final TwoSlotFile file) {
         this.disk = disk;
         this.identity = identity;
         this.file = file;
     }
 
-    /** Creates the marker of an empty log whose first segment has number 1. */
-    static LogMarker create(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
+    /** Creates the manifest of an empty log whose first segment has number 1. */
+    static LogManifest create(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
         return create(disk, directory, identity, 1, 1, 0, 0);
     }
 
     /**
-     * Creates a marker in one step, and replaces an existing one.
+     * Creates a manifest in one step, and replaces an existing one.
      *
      * @param first number of the first segment of the log
      * @param last number of the last existing segment
      * @param index index of the entry before the first one
      * @param term term of that entry
      */
-    static LogMarker create(
+    static LogManifest create(
             final Disk disk,
             final Path directory,
             final StorageIdentity identity,
@@ -110,7 +110,7 @@ final class LogMarker implements AutoCloseable {
             final long term)
             throws IOException {
         final Path unfinished = directory.resolve(FILE_NAME + SegmentLayout.UNFINISHED_SUFFIX);
-        try (LogMarker made = new LogMarker(disk, identity, TwoSlotFile.create(disk, unfinished))) {
+        try (LogManifest made = new LogManifest(disk, identity, TwoSlotFile.create(disk, unfinished))) {
             made.firstSegment = first;
             made.lastSegment = last;
             made.baseIndex = index;
@@ -124,29 +124,29 @@ final class LogMarker implements AutoCloseable {
     }
 
     /**
-     * Reads the marker without changes.
+     * Reads the manifest without changes.
      *
      * @throws StorageException if it is missing, damaged or belongs to another node
      */
-    static LogMarker open(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
-        return read(new LogMarker(disk, identity, TwoSlotFile.open(disk, directory.resolve(FILE_NAME))));
+    static LogManifest open(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
+        return read(new LogManifest(disk, identity, TwoSlotFile.open(disk, directory.resolve(FILE_NAME))));
     }
 
     /** Like {@link #open}, but opens the file only for reading. */
-    static LogMarker openToRead(final Disk disk, final Path directory, final StorageIdentity identity)
+    static LogManifest openToRead(final Disk disk, final Path directory, final StorageIdentity identity)
             throws IOException {
-        return read(new LogMarker(disk, identity, TwoSlotFile.openToRead(disk, directory.resolve(FILE_NAME))));
+        return read(new LogManifest(disk, identity, TwoSlotFile.openToRead(disk, directory.resolve(FILE_NAME))));
     }
 
-    private static LogMarker read(final LogMarker marker) throws IOException {
+    private static LogManifest read(final LogManifest manifest) throws IOException {
         boolean done = false;
         try {
-            marker.read();
+            manifest.read();
             done = true;
-            return marker;
+            return manifest;
         } finally {
             if (!done) {
-                marker.close();
+                manifest.close();
             }
         }
     }
