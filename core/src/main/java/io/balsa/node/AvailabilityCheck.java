@@ -18,7 +18,7 @@ final class AvailabilityCheck {
     private final Raft raft;
     private final ClientRequests requests;
     private final ApplyAgent apply;
-    private final Administration administration;
+    private final AdminRequests adminRequests;
     private final GracefulStop gracefulStop;
     private final StrandedReads strandedReads;
     private final Relief relief;
@@ -32,7 +32,7 @@ final class AvailabilityCheck {
             final Raft raft,
             final ClientRequests requests,
             final ApplyAgent apply,
-            final Administration administration,
+            final AdminRequests adminRequests,
             final GracefulStop gracefulStop,
             final StrandedReads strandedReads,
             final FirstElection firstElection,
@@ -40,7 +40,7 @@ final class AvailabilityCheck {
         this.raft = raft;
         this.requests = requests;
         this.apply = apply;
-        this.administration = administration;
+        this.adminRequests = adminRequests;
         this.gracefulStop = gracefulStop;
         this.strandedReads = strandedReads;
         final int stallTicks =
@@ -80,7 +80,7 @@ final class AvailabilityCheck {
         stuckCommits.tick(raft);
         missingLeader.tick(raft);
         requests.refuseWrites(stuckCommits.isStuck());
-        administration.tick(stuckCommits.isStuck());
+        adminRequests.tick(stuckCommits.isStuck());
         strandedReads.tick(raft.lastIndex());
     }
 }

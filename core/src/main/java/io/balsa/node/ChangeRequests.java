@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles clients that request a membership change or another leader. Passes the requests to {@link Administration} and returns the
+ * Handles clients that request a membership change or another leader. Passes the requests to {@link AdminRequests} and returns the
  * results.
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only for requests.
@@ -27,7 +27,7 @@ final class ChangeRequests {
 
     private final int nodeId;
     private final Raft raft;
-    private final Administration administration;
+    private final AdminRequests adminRequests;
     private final AdministratorCheck administrators;
     private final EgressRing egress;
     private final List<Waiting> waiting = new ArrayList<>();
@@ -35,12 +35,12 @@ final class ChangeRequests {
     ChangeRequests(
             final int nodeId,
             final Raft raft,
-            final Administration administration,
+            final AdminRequests adminRequests,
             final ApplyAgent apply,
             final EgressRing egress) {
         this.nodeId = nodeId;
         this.raft = raft;
-        this.administration = administration;
+        this.adminRequests = adminRequests;
         administrators = apply.administrators();
         this.egress = egress;
     }
@@ -97,11 +97,11 @@ final class ChangeRequests {
         final boolean isKnown = operation <= ClusterOperation.JOIN.value();
         try {
             return switch (isKnown ? ClusterOperation.get((short) operation) : ClusterOperation.NULL_VAL) {
-                case LEAD -> administration.transferLeadership(targetId);
+                case LEAD -> adminRequests.transferLeadership(targetId);
                 case ADD_LEARNER -> addLearner(targetId);
                 case ADD_VOTER -> change(Operation.ADD_VOTER, targetId);
                 case REMOVE -> remove(targetId);
-                case JOIN -> administration.join(targetId);
+                case JOIN -> adminRequests.join(targetId);
                 case NULL_VAL ->
                     throw new IllegalArgumentException("operation not known to this node: operation=" + operation
                             + ", nodeId=" + nodeId + "; run a newer release there, or an older one here");
@@ -130,7 +130,7 @@ final class ChangeRequests {
     }
 
     private CompletableFuture<?> change(final Operation operation, final int targetId) {
-        return administration.changeMembership(MembershipChange.of(operation, targetId));
+        return adminRequests.changeMembership(MembershipChange.of(operation, targetId));
     }
 
     private Outcome outcome(final @Nullable Object result, final @Nullable Throwable failure) {

@@ -31,7 +31,7 @@ final class ConsensusAgent implements Agent {
     private final Arrivals arrivals;
     private final Transport transport;
     private final ClientTraffic clients;
-    private final Administration administration;
+    private final AdminRequests adminRequests;
     private final Raft raft;
     private final OutputRouter router;
     private final DiskWork disk;
@@ -58,7 +58,7 @@ final class ConsensusAgent implements Agent {
             final Arrivals arrivals,
             final Transport transport,
             final ClientTraffic clients,
-            final Administration administration,
+            final AdminRequests adminRequests,
             final Raft raft,
             final OutputRouter router,
             final DiskWork disk,
@@ -73,7 +73,7 @@ final class ConsensusAgent implements Agent {
         this.arrivals = arrivals;
         this.transport = transport;
         this.clients = clients;
-        this.administration = administration;
+        this.adminRequests = adminRequests;
         this.raft = raft;
         this.router = router;
         this.disk = disk;
@@ -127,7 +127,7 @@ final class ConsensusAgent implements Agent {
     public void onClose() {
         status.onStopped();
         leadership.close();
-        administration.close();
+        adminRequests.close();
         clients.close();
         disk.close();
     }
@@ -164,7 +164,7 @@ final class ConsensusAgent implements Agent {
         noteStall(nowNs);
         work += transport.doWork(nowNs);
         work += takeInRequests(nowNs);
-        work += administration.doWork();
+        work += adminRequests.doWork();
         work += disk.takeInSyncs();
         work += takeInTime(nowNs);
         leadership.update(nowNs);
@@ -191,7 +191,7 @@ final class ConsensusAgent implements Agent {
             return arrivals.poll();
         }
         arrivals.prepareToWait();
-        if (disk.isPending() || clients.isPending() || snapshots.isPending() || administration.isPending()) {
+        if (disk.isPending() || clients.isPending() || snapshots.isPending() || adminRequests.isPending()) {
             arrivals.cancelWait();
             return arrivals.poll();
         }

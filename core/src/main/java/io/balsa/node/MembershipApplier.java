@@ -21,15 +21,15 @@ final class MembershipApplier implements MembershipHandler {
     private final int nodeId;
     private final Raft raft;
     private final NodeRecovery recovery;
-    private final Administration administration;
+    private final AdminRequests adminRequests;
     private final MembershipCodec codec = new MembershipCodec();
 
     MembershipApplier(
-            final int nodeId, final Raft raft, final NodeRecovery recovery, final Administration administration) {
+            final int nodeId, final Raft raft, final NodeRecovery recovery, final AdminRequests adminRequests) {
         this.nodeId = nodeId;
         this.raft = raft;
         this.recovery = recovery;
-        this.administration = administration;
+        this.adminRequests = adminRequests;
     }
 
     @Override
@@ -45,7 +45,7 @@ final class MembershipApplier implements MembershipHandler {
         }
         recovery.noteMembership(index, raft.status().termAt(index));
         raft.applyMembership(index, next);
-        administration.onMembership(index, before, next);
+        adminRequests.onMembership(index, before, next);
         if (!next.equals(before)) {
             NodeEvents.membershipChanged(nodeId, index, next);
         }

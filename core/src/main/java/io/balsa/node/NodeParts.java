@@ -65,7 +65,7 @@ final class NodeParts implements AutoCloseable {
     private final Raft raft;
     private final AddressFile addressFile;
     private final AddressExchange addresses;
-    private final Administration administration;
+    private final AdminRequests adminRequests;
     private final SegmentAgent segmentAgent;
     private final LogSyncAgent syncAgent;
     private final List<IdleStrategy> syncIdleStrategies;
@@ -105,8 +105,8 @@ final class NodeParts implements AutoCloseable {
             peerOrigins = new PeerOrigins(config.nodeId(), raft.status(), origin);
             addressFile = new AddressFile(config, environment.disk(), environment.clock(), recovery.identity());
             addresses = new AddressExchange(config, raft.status(), addressFile, status::onMembers);
-            administration =
-                    new Administration(config, raft, recovery.log(), addresses, this::isConnected, this::isTooOld);
+            adminRequests =
+                    new AdminRequests(config, raft, recovery.log(), addresses, this::isConnected, this::isTooOld);
             segmentAgent = new SegmentAgent(recovery.log(), environment.clock());
             syncAgent = new LogSyncAgent(
                     recovery.log(), recovery.hardState(), config.syncPolicy(), environment.clock(), this::onSynced);
@@ -119,7 +119,7 @@ final class NodeParts implements AutoCloseable {
             apply = applyAgent(stateMachine, reads, egress, gatewayId);
             recovery.restore(apply);
             snapshots = snapshotWork(environment, egress);
-            final ChangeRequests changes = new ChangeRequests(config.nodeId(), raft, administration, apply, egress);
+            final ChangeRequests changes = new ChangeRequests(config.nodeId(), raft, adminRequests, apply, egress);
             newestCommandVersion = PartSettings.newestCommandVersion(config, stateMachine);
             peerIndexes = new PeerIndexes(config, raft, peerOrigins, recovery.peerIndexes(), newestCommandVersion);
             states = new StateComparison(config, raft, peerOrigins, apply, counters);
@@ -157,8 +157,8 @@ final class NodeParts implements AutoCloseable {
         return consensusAgent;
     }
 
-    Administration administration() {
-        return administration;
+    AdminRequests adminRequests() {
+        return adminRequests;
     }
 
     AddressExchange addresses() {
@@ -263,7 +263,7 @@ final class NodeParts implements AutoCloseable {
                 arrivals,
                 transport,
                 traffic,
-                administration,
+                adminRequests,
                 raft,
                 router(waitingReads, egress),
                 new DiskWork(config, environment.clock(), raft, syncAgent, diskAgent, stageTimes),
@@ -281,7 +281,7 @@ final class NodeParts implements AutoCloseable {
                 recovery.log().newCursor(),
                 stateMachine,
                 new SessionTable(PartSettings.initialReplyBytes(config)),
-                new MembershipApplier(config.nodeId(), raft, recovery, administration),
+                new MembershipApplier(config.nodeId(), raft, recovery, adminRequests),
                 reads,
                 egress,
                 gatewayId,
@@ -341,7 +341,7 @@ final class NodeParts implements AutoCloseable {
     }
 
     private OutputRouter router(final WaitingReads reads, final EgressRing egress) {
-        final RoleChange roleChange = new RoleChange(reads, stageTimes, apply, egress, administration, counters);
+        final RoleChange roleChange = new RoleChange(reads, stageTimes, apply, egress, adminRequests, counters);
         final OutputRouter router = new OutputRouter(
                 transport,
                 // Longer messages could block a follower whose log cannot grow.
@@ -366,7 +366,7 @@ final class NodeParts implements AutoCloseable {
                 raft,
                 requests,
                 apply,
-                administration,
+                adminRequests,
                 gracefulStop,
                 new StrandedReads(reads, networkCounters, AvailabilityCheck.leaderWaitTicks(config)),
                 new FirstElection(config, raft, addresses::nodeIds, this::isConnected, this::hasLog),

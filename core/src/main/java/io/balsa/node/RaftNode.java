@@ -287,7 +287,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      *     member can reach could block all commits, even its own removal
      */
     public CompletableFuture<Membership> changeMembership(final MembershipChange change) {
-        final CompletableFuture<Membership> done = parts.administration().changeMembership(change);
+        final CompletableFuture<Membership> done = parts.adminRequests().changeMembership(change);
         parts.arrivals().wakeUp();
         return done;
     }
@@ -298,7 +298,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * @return completes on the thread of the duty cycle when the other node is leader, or with a {@link ChangeException}
      */
     public CompletableFuture<Void> transferLeadership(final int targetId) {
-        final CompletableFuture<Void> done = parts.administration().transferLeadership(targetId);
+        final CompletableFuture<Void> done = parts.adminRequests().transferLeadership(targetId);
         parts.arrivals().wakeUp();
         return done;
     }

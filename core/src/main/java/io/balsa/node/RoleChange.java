@@ -14,7 +14,7 @@ final class RoleChange {
     private final StageRecorder stageTimes;
     private final ApplyAgent apply;
     private final EgressRing egress;
-    private final Administration administration;
+    private final AdminRequests adminRequests;
     private final NodeCounters counters;
 
     RoleChange(
@@ -22,13 +22,13 @@ final class RoleChange {
             final StageRecorder stageTimes,
             final ApplyAgent apply,
             final EgressRing egress,
-            final Administration administration,
+            final AdminRequests adminRequests,
             final NodeCounters counters) {
         this.reads = reads;
         this.stageTimes = stageTimes;
         this.apply = apply;
         this.egress = egress;
-        this.administration = administration;
+        this.adminRequests = adminRequests;
         this.counters = counters;
     }
 
@@ -46,14 +46,14 @@ final class RoleChange {
         stageTimes.abandon();
         apply.respond(leading);
         egress.leaderChanged(leaderId, leading);
-        administration.onRoleChange();
+        adminRequests.onRoleChange();
         counters.onRoleChange(leading);
         NodeEvents.roleChanged(counters.nodeId(), role, term, leaderId);
     }
 
     /** Handles the end of a transfer of leadership that this node started. */
     void onTransferEnded(final int targetId, final boolean succeeded) {
-        administration.onTransferEnded(targetId, succeeded);
+        adminRequests.onTransferEnded(targetId, succeeded);
         if (targetId != counters.nodeId()) {
             NodeEvents.transferEnded(counters.nodeId(), targetId, succeeded);
         }

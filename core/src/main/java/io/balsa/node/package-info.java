@@ -6,7 +6,7 @@
  * once. {@code OutputRouter} passes each output to the part that executes it.
  *
  * <p>A node accesses disk, clock, random numbers, peers and clients only through its {@link io.balsa.node.Environment}. By default, this is
- * the environment of the machine. Requests of operators, for other members or another leader, are handled by {@code Administration}.
+ * the environment of the machine. Requests of operators, for other members or another leader, are handled by {@code AdminRequests}.
  *
  * <h2>Threads</h2>
  *

@@ -67,9 +67,9 @@ public final class SteppedNode {
         return node.parts().consensusAgent().untilNextTickNs();
     }
 
-    /** Requests the id and the settings of a new node; see {@link Administration#join}. */
+    /** Requests the id and the settings of a new node; see {@link AdminRequests#join}. */
     public CompletableFuture<String> join(final int wantedId) {
-        return node.parts().administration().join(wantedId);
+        return node.parts().adminRequests().join(wantedId);
     }
 
     /** Returns the address that this node has for itself or one of its peers, null for any other node. */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests of an operator that arrive between the same two duty cycles. */
-class AdministrationTest {
+class AdminRequestsTest {
     @TempDir
     private Path directory;
 

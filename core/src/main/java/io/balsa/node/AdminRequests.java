@@ -19,7 +19,7 @@ import java.util.function.IntPredicate;
  *
  * <p>Threading: any thread may send requests. The consensus duty cycle calls all other methods.
  */
-final class Administration {
+final class AdminRequests {
     private static final String TRANSFER = "leadership transfer to node ";
 
     /** A request that was not started yet. */
@@ -39,12 +39,12 @@ final class Administration {
     private volatile boolean closed;
 
     /**
-     * Creates the administration of a node.
+     * Creates the handler of a node.
      *
      * @param isConnected returns whether a node is connected
      * @param isTooOld returns whether a node is known to be too old for the active command version
      */
-    Administration(
+    AdminRequests(
             final NodeConfig config,
             final Raft raft,
             final LogStore log,
@@ -182,7 +182,7 @@ final class Administration {
         memberships.onRoleChange();
     }
 
-    /** Stops the administration. All open requests fail, and all later ones. */
+    /** Fails all open requests, and all later ones. */
     void close() {
         closed = true;
         refuseRequests();
