@@ -21,7 +21,7 @@ final class AvailabilityCheck {
     private final AdminRequests adminRequests;
     private final GracefulStop gracefulStop;
     private final StrandedReads strandedReads;
-    private final Relief relief;
+    private final ImpairedLeader impairedLeader;
     private final StuckCommits stuckCommits;
     private final MissingLeader missingLeader;
     private final FirstElection firstElection;
@@ -45,7 +45,7 @@ final class AvailabilityCheck {
         this.strandedReads = strandedReads;
         final int stallTicks =
                 -Math.floorDiv(-config.getInt(NodeSetting.SYNC_STALL_MS), config.getInt(NodeSetting.TICK_MS));
-        relief = new Relief(
+        impairedLeader = new ImpairedLeader(
                 config.nodeId(),
                 2 * config.getInt(NodeSetting.ELECTION_TICKS),
                 config.getInt(NodeSetting.LEADER_PREFERRED) == config.nodeId());
@@ -75,7 +75,7 @@ final class AvailabilityCheck {
     void tick() {
         firstElection.tick(raft);
         gracefulStop.tick(raft, requests);
-        relief.tick(raft, requests.isDiskFull(), apply.isAwaitingRestore());
+        impairedLeader.tick(raft, requests.isDiskFull(), apply.isAwaitingRestore());
         preferredLeader.tick(raft);
         stuckCommits.tick(raft);
         missingLeader.tick(raft);

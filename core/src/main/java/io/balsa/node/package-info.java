@@ -40,7 +40,7 @@
  *
  * <p>A separate thread writes, sends, receives and loads snapshots; {@code SnapshotWork} shows both sides. The consensus thread only
  * creates a view of the state, which is cheap. It applies no entries while another state is loaded. If the node is elected during this
- * time, it accepts no commands and transfers leadership to another node as soon as possible ({@code Relief}).
+ * time, it accepts no commands and transfers leadership to another node as soon as possible ({@code ImpairedLeader}).
  *
  * <p>Each member takes its snapshots at different indexes than the others, with a limited speed. It keeps the log after its oldest
  * snapshot.

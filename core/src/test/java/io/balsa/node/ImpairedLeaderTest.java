@@ -11,12 +11,12 @@ import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.Test;
 
 /** Tests when a leader with a full disk asks other nodes to become leader. */
-class ReliefTest {
+class ImpairedLeaderTest {
     private static final int TICKS_BETWEEN = 4;
 
     private final Raft raft =
             new Raft(RaftConfig.builder(1).preVote(false).build(), RecoveredState.empty(Membership.ofVoters(1, 2, 3)));
-    private final Relief relief = new Relief(1, TICKS_BETWEEN, false);
+    private final ImpairedLeader impairedLeader = new ImpairedLeader(1, TICKS_BETWEEN, false);
     private long sequence;
 
     /** Accepts all outputs of the core and ignores them. */
@@ -40,7 +40,7 @@ class ReliefTest {
 
     private void tickFull(final int times) {
         for (int i = 0; i < times; i++) {
-            relief.tick(raft, true, false);
+            impairedLeader.tick(raft, true, false);
         }
     }
 
@@ -60,7 +60,7 @@ class ReliefTest {
         tickFull(1);
         lead();
 
-        tickFull(Relief.LONG_REST * TICKS_BETWEEN);
+        tickFull(ImpairedLeader.LONG_REST * TICKS_BETWEEN);
         assertThat(raft.status().transferTargetId()).isZero();
         tickFull(1);
         assertThat(raft.status().transferTargetId()).isEqualTo(3);
@@ -69,7 +69,7 @@ class ReliefTest {
     /** The other disks may have space, because the other nodes always return the leadership to this one. */
     @Test
     void shouldAskAgainSoonerWhenItIsThePreferredLeader() {
-        final Relief preferred = new Relief(1, TICKS_BETWEEN, true);
+        final ImpairedLeader preferred = new ImpairedLeader(1, TICKS_BETWEEN, true);
         int askedCount = 0;
         for (int time = 0; time < 12; time++) {
             lead();
@@ -90,7 +90,7 @@ class ReliefTest {
         lead();
         tickFull(1);
         raft.stepDown();
-        tickFull(Relief.LONG_REST * TICKS_BETWEEN + 2);
+        tickFull(ImpairedLeader.LONG_REST * TICKS_BETWEEN + 2);
 
         lead();
         tickFull(1);

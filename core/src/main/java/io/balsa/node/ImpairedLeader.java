@@ -16,7 +16,7 @@ import io.balsa.consensus.membership.Membership;
  *
  * <p>Threading: the consensus duty cycle.
  */
-final class Relief {
+final class ImpairedLeader {
     /** Length of this pause, in units of the time between two requests. After it, other nodes may have space again. */
     static final int LONG_REST = 500;
 
@@ -36,7 +36,7 @@ final class Relief {
      * @param ticksBetween number of ticks after which a request to another node counts as failed
      * @param isPreferred whether this node is the preferred leader
      */
-    Relief(final int nodeId, final int ticksBetween, final boolean isPreferred) {
+    ImpairedLeader(final int nodeId, final int ticksBetween, final boolean isPreferred) {
         this.nodeId = nodeId;
         this.ticksBetween = ticksBetween;
         firstKeepTicks = isPreferred ? ticksBetween : LONG_REST * ticksBetween;
