@@ -24,7 +24,7 @@ public final class Raft implements RaftInput {
     private final TickClock clock = new TickClock();
     private final LeadershipTransfer transfer = new LeadershipTransfer(clock);
     private final Roles roles;
-    private final Handout handout;
+    private final EntriesToApply toApply;
     /** Created at the first use, because a process can have many idle groups. */
     private @Nullable RaftStatus status;
 
@@ -46,7 +46,7 @@ public final class Raft implements RaftInput {
         reads = new ReadIndexQueue(config.firstReadId());
         final LostEntries lostEntries = new LostEntries(state, reads, recovered.voteFromIndex());
         roles = new Roles(state, clock, tracker, reads, transfer, lostEntries);
-        handout = new Handout(state, recovered.appliedIndex());
+        toApply = new EntriesToApply(state, recovered.appliedIndex());
     }
 
     // ---- Inputs: time and local requests
@@ -220,7 +220,7 @@ public final class Raft implements RaftInput {
 
     /** Reports that the log has deleted its entries up to {@code index}. They were applied, and a snapshot contains them. */
     public void onCompacted(final long index) {
-        handout.onCompacted(index);
+        toApply.onCompacted(index);
         if (index > state.terms().baseIndex()) {
             state.terms().compact(index);
         }
@@ -252,7 +252,7 @@ public final class Raft implements RaftInput {
         }
         state.installSnapshot(index, snapshotTerm);
         roles.follower().onSnapshotInstalled(index);
-        handout.onSnapshotInstalled(index);
+        toApply.onSnapshotInstalled(index);
         roles.changeMembership(membership);
         return true;
     }
@@ -444,7 +444,7 @@ public final class Raft implements RaftInput {
         told |= leading && roles.leader().drainOwnEntries(output);
         told |= persistence.drainAppend(output, state.lastIndex());
         told |= roles.drainMessages(output);
-        told |= !roles.follower().isSnapshotWanted() && handout.drain(output);
+        told |= !roles.follower().isSnapshotWanted() && toApply.drain(output);
         told |= leading && roles.leader().drainReads(output);
         told |= reads.drain(output);
         told |= transfer.drainEnds(output);

@@ -19,7 +19,7 @@
  * <p>Reading order: {@code Raft} (inputs and outputs), {@code Roles} (the changes between roles), {@code RaftState} (the state of all
  * roles), and then the work of each role: {@code Voter}, {@code Follower}, {@code Candidate}, and {@code Leader} with {@code Replication}
  * and {@code LeaderReads}. After that {@code LostEntries}, {@code Persistence}, {@code ReadIndexQueue}, {@code UnappliedMemberships},
- * {@code Handout} and {@code PeerReplies}, which each explain one idea, and the packages {@code quorum}, {@code membership} and
+ * {@code EntriesToApply} and {@code PeerReplies}, which each explain one idea, and the packages {@code quorum}, {@code membership} and
  * {@code progress}.
  *
  * <p>A membership takes effect when its entry is applied, as in etcd. Until a majority of the new voters knows that this entry is

@@ -12,12 +12,12 @@ package io.balsa.consensus;
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
-final class Handout {
+final class EntriesToApply {
     private final RaftState state;
     private long takenIndex;
 
     /** @param appliedIndex index of the last entry that the state machine has already applied */
-    Handout(final RaftState state, final long appliedIndex) {
+    EntriesToApply(final RaftState state, final long appliedIndex) {
         this.state = state;
         takenIndex = appliedIndex;
     }
