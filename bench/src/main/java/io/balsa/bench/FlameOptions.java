@@ -11,7 +11,7 @@ import io.balsa.bench.result.RunDirectory;
 import io.balsa.compare.comparison.ComparisonDirectory;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.report.FlameLinks;
-import io.balsa.compare.report.comparison.Comparison;
+import io.balsa.compare.report.comparison.SavedComparison;
 import io.balsa.compare.report.comparison.ComparisonPage;
 import io.balsa.compare.result.StampedDirectory;
 import java.io.IOException;
@@ -159,7 +159,7 @@ final class FlameOptions {
     /** Prints which pages were drawn, links them from the report, and returns the exit code. */
     int tell(final Path directory, final List<Path> pages) throws IOException {
         if (into != null && ComparisonDirectory.isComparison(into)) {
-            System.out.println("report: " + absolute(ComparisonPage.write(Comparison.read(into))));
+            System.out.println("report: " + absolute(ComparisonPage.write(SavedComparison.read(into))));
         } else if (into != null) {
             final RunDirectory run = RunDirectory.open(into);
             HtmlReport.write(run);

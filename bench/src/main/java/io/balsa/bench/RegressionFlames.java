@@ -9,7 +9,7 @@ import io.balsa.compare.comparison.Suite;
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
 import io.balsa.compare.report.FlameLinks;
-import io.balsa.compare.report.comparison.Comparison;
+import io.balsa.compare.report.comparison.SavedComparison;
 import io.balsa.compare.report.comparison.ComparisonPage;
 import io.balsa.compare.verdict.Outcome;
 import java.io.IOException;
@@ -48,7 +48,7 @@ final class RegressionFlames {
             }
         }
         try {
-            ComparisonPage.write(Comparison.read(directory.path()));
+            ComparisonPage.write(SavedComparison.read(directory.path()));
         } catch (final IOException e) {
             System.out.println("the report could not link the flame graphs: " + Main.reason(e));
         }

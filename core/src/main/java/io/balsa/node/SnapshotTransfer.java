@@ -380,12 +380,12 @@ final class SnapshotTransfer implements Agent {
         if (id == null) {
             return;
         }
-        final boolean nobodyHasIt = ++unanswered > Math.max(PATIENCE, nodeIds.get().length);
+        final boolean noMemberSendsIt = ++unanswered > Math.max(PATIENCE, nodeIds.get().length);
         final SnapshotId other = instead;
-        if (other != null && (nobodyHasIt || receiver.wantedPart() == 0)) {
-            unanswered = nobodyHasIt ? 0 : unanswered;
+        if (other != null && (noMemberSendsIt || receiver.wantedPart() == 0)) {
+            unanswered = noMemberSendsIt ? 0 : unanswered;
             begin(other, insteadAt);
-        } else if (nobodyHasIt) {
+        } else if (noMemberSendsIt) {
             NodeEvents.snapshotGivenUp(nodeId, id, "no member sends it");
             // All members may have answered immediately, and the leader would also make a new offer immediately. So
             // wait before the report.

@@ -184,7 +184,7 @@ final class NodeWatch {
                     index,
                     term,
                     EntryType.name(type),
-                    EntryText.of(type, buffer, offset + EntryFrame.HEADER_LENGTH, length));
+                    EntrySummary.of(type, buffer, offset + EntryFrame.HEADER_LENGTH, length));
         }
     }
 

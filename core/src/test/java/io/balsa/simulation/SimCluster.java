@@ -75,7 +75,7 @@ final class SimCluster {
                 scheduler,
                 random("network", 0),
                 weather,
-                new MessageReader(scheduler, checkers, moments, new SnapshotWatch(nodeCount, moments, effects), trace),
+                new PromiseReader(scheduler, checkers, moments, new SnapshotWatch(nodeCount, moments, effects), trace),
                 effects,
                 needsTcp || seed % TCP_EVERY == 0 ? clientNetwork : null,
                 nodeCount,

@@ -28,7 +28,7 @@ record TlaMembers(List<String> voters, List<String> learners) {
         return voters.contains(name) || learners.contains(name);
     }
 
-    /** Returns the specification's name for a change described by {@link EntryText}, or null if there is none. */
+    /** Returns the specification's name for a change described by {@link EntrySummary}, or null if there is none. */
     @Nullable
     String actionOf(final String change) {
         final String name = nodeOf(change);

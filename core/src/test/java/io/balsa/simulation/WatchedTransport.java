@@ -37,7 +37,7 @@ final class WatchedTransport implements Transport {
             public boolean onFrame(final int from, final DirectBuffer buffer, final int offset, final int length) {
                 SimViolation.require(
                         handler.onFrame(from, buffer, offset, length),
-                        MessageReader.PROPERTY,
+                        PromiseReader.PROPERTY,
                         "node=%d refuses a message of node=%d: length=%d",
                         nodeId,
                         from,
@@ -98,7 +98,7 @@ final class WatchedTransport implements Transport {
         final int work = transport.doWork(nowNs);
         SimViolation.require(
                 counters.get(NetworkCounter.BAD_MESSAGES) == 0,
-                MessageReader.PROPERTY,
+                PromiseReader.PROPERTY,
                 "node=%d closes a connection over a message that it takes for damaged",
                 nodeId);
         return work;

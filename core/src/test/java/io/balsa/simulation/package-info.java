@@ -36,7 +36,7 @@
  *   Effects              counts the effects of faults, because a fault without an effect proves nothing
  *
  *   the checks
- *   NodeWatch            inspects a node after each step; MessageReader extracts the promises in messages
+ *   NodeWatch            inspects a node after each step; PromiseReader extracts the promises in messages
  *   Checkers             one class for each property; the first violation ends the run
  *   MajorityAloneChecker in plan minority: some nodes are unreachable, and the others must work and keep their leader
  *   QuorumAloneChecker   in a third of the runs, after the faults: some nodes stay broken, and a quorum must work without them

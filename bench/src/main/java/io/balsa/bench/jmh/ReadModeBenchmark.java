@@ -69,7 +69,7 @@ public class ReadModeBenchmark {
     public long answer() {
         return switch (request) {
             case WRITE -> cluster.commit(batch);
-            case LINEARIZABLE -> cluster.run(batch, CommandPort::offerQuery);
+            case LINEARIZABLE -> cluster.run(batch, RingClient::offerQuery);
             case LEASE -> cluster.run(batch, port -> port.offerRelaxedQuery(BY_LEASE));
             case LOCAL -> cluster.run(batch, port -> port.offerRelaxedQuery(ReadMode.ANY_AGE));
         };

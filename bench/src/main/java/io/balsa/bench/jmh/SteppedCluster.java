@@ -45,9 +45,9 @@ final class SteppedCluster implements AutoCloseable {
 
     private final TemporaryFolder folder = TemporaryFolder.inMemory("balsa-bench-cluster-");
     private final List<RaftNode> nodes = new ArrayList<>();
-    private final List<CommandPort> ports = new ArrayList<>();
+    private final List<RingClient> ports = new ArrayList<>();
     private final int[] nodeIds;
-    private final CommandPort leader;
+    private final RingClient leader;
     private @Nullable InProcessNetwork network;
     private long nowNs;
 
@@ -119,7 +119,7 @@ final class SteppedCluster implements AutoCloseable {
      * @return number of answers so far
      */
     long commit(final int commandCount) {
-        return run(commandCount, CommandPort::offerCommand);
+        return run(commandCount, RingClient::offerCommand);
     }
 
     /**
@@ -128,7 +128,7 @@ final class SteppedCluster implements AutoCloseable {
      * @param offer sends a request, or returns false if the ring is full
      * @return number of answers so far
      */
-    long run(final int requestCount, final Predicate<CommandPort> offer) {
+    long run(final int requestCount, final Predicate<RingClient> offer) {
         final long last = leader.answers().count() + requestCount;
         int left = requestCount;
         for (int cycle = 0; leader.answers().count() < last; cycle++) {

@@ -30,7 +30,7 @@ final class SteppedEnvironment implements Environment, Arrivals {
     private final NanoClock clock;
     private final NetworkSource network;
     private final int payloadBytes;
-    private @Nullable CommandPort port;
+    private @Nullable RingClient port;
 
     /** The network of all nodes. It is created when the first node knows the length of messages. */
     @FunctionalInterface
@@ -46,7 +46,7 @@ final class SteppedEnvironment implements Environment, Arrivals {
     }
 
     /** Returns the node's client, which exists after the node was created. */
-    CommandPort port() {
+    RingClient port() {
         return Objects.requireNonNull(port);
     }
 
@@ -87,7 +87,7 @@ final class SteppedEnvironment implements Environment, Arrivals {
             final IngressRing ingress,
             final EgressRing egress,
             final StatusSource status) {
-        port = new CommandPort(gatewayId, ingress, egress, payloadBytes);
+        port = new RingClient(gatewayId, ingress, egress, payloadBytes);
         return port;
     }
 

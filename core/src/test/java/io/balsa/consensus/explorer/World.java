@@ -17,7 +17,7 @@ final class World {
 
     private final byte[] spent;
     private final int clock;
-    private final History history;
+    private final CommitHistory history;
 
     private World(
             final Plan plan,
@@ -26,7 +26,7 @@ final class World {
             final int[] underWay,
             final byte[] spent,
             final int clock,
-            final History history) {
+            final CommitHistory history) {
         this.plan = plan;
         this.cores = cores;
         this.states = states;
@@ -42,7 +42,7 @@ final class World {
         for (int i = 0; i < states.length; i++) {
             states[i] = cores.add(new ExploredNode(plan.configOf(i + 1), plan.membership(), plan.syncs()));
         }
-        return new World(plan, cores, states, new int[0], new byte[Kind.values().length], 0, History.NONE);
+        return new World(plan, cores, states, new int[0], new byte[Kind.values().length], 0, CommitHistory.NONE);
     }
 
     /** Returns this world with an unused budget. */
@@ -161,7 +161,7 @@ final class World {
         for (int i = 0; i < nodes.length; i++) {
             nodes[i] = cores.state(nextStates[i]);
         }
-        final History nextHistory =
+        final CommitHistory nextHistory =
                 outcome.state() == states[position] ? history : history.after(nodes[position], nodes);
         return new World(plan, cores, nextStates, nextUnderWay, nextSpent, nextClock, nextHistory);
     }

@@ -7,9 +7,9 @@ import java.util.function.Predicate;
 
 /** The messages in flight, in one list for all nodes. */
 final class Network {
-    private final List<Message> messages = new ArrayList<>();
+    private final List<ScriptMessage> messages = new ArrayList<>();
 
-    void send(final List<Message> sent) {
+    void send(final List<ScriptMessage> sent) {
         messages.addAll(sent);
     }
 
@@ -18,8 +18,8 @@ final class Network {
     }
 
     /** Removes and returns all selected messages to a node. */
-    List<Message> take(final int nodeId, final Predicate<Message> wanted) {
-        final List<Message> taken = new ArrayList<>();
+    List<ScriptMessage> take(final int nodeId, final Predicate<ScriptMessage> wanted) {
+        final List<ScriptMessage> taken = new ArrayList<>();
         messages.removeIf(message -> {
             final boolean takes = message.to() == nodeId && wanted.test(message);
             if (takes) {
@@ -32,7 +32,7 @@ final class Network {
 
     /** @return false if there are none */
     boolean duplicate(final int nodeId) {
-        final List<Message> copies = remote(nodeId);
+        final List<ScriptMessage> copies = remote(nodeId);
         return messages.addAll(copies);
     }
 
@@ -42,7 +42,7 @@ final class Network {
      * @return false if there are none
      */
     boolean reverse(final int nodeId) {
-        final List<Message> reversed = remote(nodeId);
+        final List<ScriptMessage> reversed = remote(nodeId);
         Collections.reverse(reversed);
         int next = 0;
         for (int i = 0; i < messages.size(); i++) {
@@ -53,12 +53,12 @@ final class Network {
         return !reversed.isEmpty();
     }
 
-    private List<Message> remote(final int nodeId) {
+    private List<ScriptMessage> remote(final int nodeId) {
         return new ArrayList<>(
                 messages.stream().filter(message -> isRemote(message, nodeId)).toList());
     }
 
-    private static boolean isRemote(final Message message, final int nodeId) {
+    private static boolean isRemote(final ScriptMessage message, final int nodeId) {
         return message.to() == nodeId && !message.isLocal();
     }
 }

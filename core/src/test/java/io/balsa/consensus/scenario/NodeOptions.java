@@ -7,13 +7,13 @@ import io.balsa.consensus.membership.Membership;
 /**
  * Options of the directive {@code add-nodes}.
  *
- * @param start snapshot that a node starts from; {@link StateSnapshot#NONE} for an empty node
+ * @param start snapshot that a node starts from; {@link AppliedState#NONE} for an empty node
  * @param inflight most appends in flight to a follower
  * @param maxCommittedBytes most bytes applied at once; the first entry is always included
  * @param changesUnchecked if true, a membership change that would be rejected waits instead
  */
 record NodeOptions(
-        StateSnapshot start,
+        AppliedState start,
         int inflight,
         boolean preVote,
         boolean checkQuorum,
@@ -57,19 +57,19 @@ record NodeOptions(
         return oneEntryPerMessage ? config.maxEntriesPerAppend(1).build() : config.build();
     }
 
-    private static StateSnapshot start(final DatadrivenCase directive) {
+    private static AppliedState start(final DatadrivenCase directive) {
         final long index = Long.parseLong(text(directive, "index", "0"));
         final int[] voters = ids(directive, "voters");
         final int[] learners = ids(directive, "learners");
         if (index == 0 && voters.length == 0 && learners.length == 0 && !directive.has("content")) {
-            return StateSnapshot.NONE;
+            return AppliedState.NONE;
         }
         if (index <= 1) {
             throw new ScenarioException("index must be specified as > 1 due to bootstrap");
         }
         final int[] none = {};
         final Membership membership = Membership.of(voters, none, learners, none, false);
-        return new StateSnapshot(index, 0, membership, text(directive, "content", ""));
+        return new AppliedState(index, 0, membership, text(directive, "content", ""));
     }
 
     private static int[] ids(final DatadrivenCase directive, final String key) {

@@ -29,7 +29,7 @@ final class Proposals {
     private final int nodeId;
     private final Raft raft;
     private final EntryLog log;
-    private final Effects effects;
+    private final PendingOutput effects;
     private final boolean changesUnchecked;
     private final Deque<Payload> waiting = new ArrayDeque<>();
     private long appliedIndex;
@@ -38,7 +38,7 @@ final class Proposals {
             final int nodeId,
             final Raft raft,
             final EntryLog log,
-            final Effects effects,
+            final PendingOutput effects,
             final boolean changesUnchecked) {
         this.nodeId = nodeId;
         this.raft = raft;
@@ -63,7 +63,7 @@ final class Proposals {
         if (raft.role() != Role.FOLLOWER || raft.leaderId() == 0) {
             return DROPPED;
         }
-        effects.send(Message.text("MsgProp", nodeId, raft.leaderId(), 0)
+        effects.send(ScriptMessage.text("MsgProp", nodeId, raft.leaderId(), 0)
                 .entries(List.of(new Entry(0, 0, payload)))
                 .request(to -> to.propose(payload)));
         return "";

@@ -22,9 +22,9 @@ record Ready(
         boolean mustSync,
         List<String> readStates,
         List<Entry> entries,
-        List<StateSnapshot> snapshots,
+        List<AppliedState> snapshots,
         List<Entry> committed,
-        List<Message> messages,
+        List<ScriptMessage> messages,
         long sequence) {
 
     boolean isEmpty() {

@@ -40,7 +40,7 @@ final class ScenarioCluster {
     /** Restarts a node; messages to itself are lost. */
     void restart(final int id) {
         nodes.set(id - 1, node(id).restarted());
-        network.take(id, Message::isLocal);
+        network.take(id, ScriptMessage::isLocal);
     }
 
     /** Cuts the power during the oldest write: its entries reach the disk, its hard state does not. */
@@ -54,7 +54,7 @@ final class ScenarioCluster {
     void loseLog(final int id, final long index) {
         final long lostIndex = node(id).storage().lose(index);
         nodes.set(id - 1, node(id).restartedWithLoss(lostIndex));
-        network.take(id, Message::isLocal);
+        network.take(id, ScriptMessage::isLocal);
     }
 
     // ---- one step of one node
@@ -80,7 +80,7 @@ final class ScenarioCluster {
         answer.print("Processing:");
         answer.print(write.describe(node.id()));
         answer.print("Responses:");
-        final List<Message> responses = node.doWrite(write);
+        final List<ScriptMessage> responses = node.doWrite(write);
         responses.forEach(response -> answer.print(response.text()));
         network.send(responses);
     }
@@ -94,22 +94,22 @@ final class ScenarioCluster {
         answer.print("Processing:");
         answer.print(StorageThreads.describeApply(node.id(), entries));
         answer.print("Responses:");
-        final Message response = node.doApply(entries);
+        final ScriptMessage response = node.doApply(entries);
         answer.print(response.text());
         network.send(List.of(response));
     }
 
     /** @return number of delivered messages */
-    int deliver(final int nodeId, final Predicate<Message> wanted) {
-        final List<Message> messages = network.take(nodeId, wanted);
-        for (final Message message : messages) {
+    int deliver(final int nodeId, final Predicate<ScriptMessage> wanted) {
+        final List<ScriptMessage> messages = network.take(nodeId, wanted);
+        for (final ScriptMessage message : messages) {
             answer.print(message.text());
             deliver(message);
         }
         return messages.size();
     }
 
-    private void deliver(final Message message) {
+    private void deliver(final ScriptMessage message) {
         final ScenarioNode receiver = node(message.to());
         if (message.answers() && !receiver.raft().membership().contains(message.from())) {
             answer.print(PEER_NOT_FOUND);
@@ -122,8 +122,8 @@ final class ScenarioCluster {
     }
 
     /** @return number of dropped messages */
-    int drop(final int nodeId, final Predicate<Message> wanted) {
-        final List<Message> messages = network.take(nodeId, wanted.and(message -> !message.isLocal()));
+    int drop(final int nodeId, final Predicate<ScriptMessage> wanted) {
+        final List<ScriptMessage> messages = network.take(nodeId, wanted.and(message -> !message.isLocal()));
         messages.forEach(message -> answer.print("dropped: " + message.text()));
         return messages.size();
     }

@@ -74,7 +74,7 @@ final class ScenarioDirectives {
                 report.log(node(directive));
             }
             case "send-snapshot" -> {
-                final Message message = node(directive).snapshotOffer(number(directive, 1));
+                final ScriptMessage message = node(directive).snapshotOffer(number(directive, 1));
                 cluster.network().send(List.of(message));
                 answer.print(message.text());
             }
@@ -118,7 +118,7 @@ final class ScenarioDirectives {
 
     private void deliver(final DatadrivenCase directive) {
         final List<String> types = directive.values("type");
-        final Predicate<Message> wanted = message -> types.isEmpty() || types.contains(message.type());
+        final Predicate<ScriptMessage> wanted = message -> types.isEmpty() || types.contains(message.type());
         int count = 0;
         for (final Argument argument : directive.arguments()) {
             if (argument.key().equals("drop")) {

@@ -23,11 +23,11 @@ final class ScenarioNode {
     private final Storage storage;
     private final EntryLog log;
     private final Raft raft;
-    private final Effects effects;
+    private final PendingOutput effects;
     private final Proposals proposals;
     private final StorageThreads threads = new StorageThreads();
-    private final List<StateSnapshot> wantedSnapshots = new ArrayList<>();
-    private StateSnapshot state;
+    private final List<AppliedState> wantedSnapshots = new ArrayList<>();
+    private AppliedState state;
     private HardState toldHardState;
     private String toldRole;
     private long clockNs;
@@ -37,7 +37,7 @@ final class ScenarioNode {
             final int id,
             final NodeOptions options,
             final Storage storage,
-            final StateSnapshot state,
+            final AppliedState state,
             final long firstReadId,
             final long clockNs,
             final long voteFromIndex) {
@@ -61,7 +61,7 @@ final class ScenarioNode {
                         state.index(),
                         voteFromIndex));
         tellMemberships(state.index() + 1);
-        effects = new Effects(id, log, state);
+        effects = new PendingOutput(id, log, state);
         proposals = new Proposals(id, raft, log, effects, options.changesUnchecked());
         proposals.onApplied(state.index());
         toldHardState = hardState();
@@ -145,7 +145,7 @@ final class ScenarioNode {
                 effects.note("refuses a transfer: " + Refusal.name(refusal));
             }
         } else if (raft.leaderId() != 0) {
-            effects.send(Message.text("MsgTransferLeader", targetId, raft.leaderId(), raft.term())
+            effects.send(ScriptMessage.text("MsgTransferLeader", targetId, raft.leaderId(), raft.term())
                     .request(to -> {
                         to.transferTo(targetId);
                         return "";
@@ -165,7 +165,7 @@ final class ScenarioNode {
         drain();
     }
 
-    Message snapshotOffer(final int peerId) {
+    ScriptMessage snapshotOffer(final int peerId) {
         return effects.snapshotOffer(peerId, raft.term());
     }
 
@@ -179,7 +179,7 @@ final class ScenarioNode {
         }
     }
 
-    void receiveSnapshot(final int from, final long term, final StateSnapshot snapshot) {
+    void receiveSnapshot(final int from, final long term, final AppliedState snapshot) {
         final SnapshotVerdict verdict = raft.onSnapshotOffer(from, term, snapshot.index(), snapshot.term());
         if (verdict == SnapshotVerdict.WANTED) {
             wantedSnapshots.clear();
@@ -270,7 +270,7 @@ final class ScenarioNode {
      *
      * @return the messages to send
      */
-    List<Message> doWrite(final StorageThreads.Write write) {
+    List<ScriptMessage> doWrite(final StorageThreads.Write write) {
         storage.write(write.changes() ? write.hardState() : storage.hardState(), write.entries());
         if (raft.isLeader()) {
             final long lastIndex = write.entries().isEmpty()
@@ -278,7 +278,7 @@ final class ScenarioNode {
                     : write.entries().get(write.entries().size() - 1).index();
             return write.sequence() == 0
                     ? List.of()
-                    : List.of(Message.text("MsgAppResp", id, id, raft.term())
+                    : List.of(ScriptMessage.text("MsgAppResp", id, id, raft.term())
                             .log(0, lastIndex)
                             .request(to -> {
                                 to.onWritten(List.of(), write.sequence());
@@ -292,18 +292,18 @@ final class ScenarioNode {
     }
 
     /** Applies the oldest waiting entries, and returns the message that reports this. */
-    Message doApply(final List<Entry> entries) {
+    ScriptMessage doApply(final List<Entry> entries) {
         apply(entries);
         final String text = "ApplyThread->" + Integer.toHexString(id) + " MsgStorageApplyResp Term:0 Log:0/0"
-                + Message.list(entries);
-        return new Message("MsgStorageApplyResp", id, id, false, text, to -> {
+                + ScriptMessage.list(entries);
+        return new ScriptMessage("MsgStorageApplyResp", id, id, false, text, to -> {
             to.threads().onApplied(entries);
             return "";
         });
     }
 
-    private void onWritten(final List<StateSnapshot> snapshots, final long sequence) {
-        for (final StateSnapshot snapshot : snapshots) {
+    private void onWritten(final List<AppliedState> snapshots, final long sequence) {
+        for (final AppliedState snapshot : snapshots) {
             storage.install(snapshot);
             if (raft.installSnapshot(snapshot.index(), snapshot.term(), snapshot.membership())) {
                 log.beginAfter(snapshot.index(), snapshot.term());
@@ -332,7 +332,7 @@ final class ScenarioNode {
         drain();
     }
 
-    private void onApplied(final StateSnapshot newState) {
+    private void onApplied(final AppliedState newState) {
         state = newState;
         effects.onApplied(newState);
         proposals.onApplied(newState.index());

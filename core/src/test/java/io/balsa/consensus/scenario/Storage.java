@@ -28,7 +28,7 @@ final class Storage {
         return lastIndex;
     }
 
-    void install(final StateSnapshot snapshot) {
+    void install(final AppliedState snapshot) {
         log.beginAfter(snapshot.index(), snapshot.term());
     }
 }

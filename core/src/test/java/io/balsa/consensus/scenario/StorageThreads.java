@@ -14,7 +14,7 @@ final class StorageThreads {
      * @param sequence reported once the write is done, 0 for none
      */
     record Write(
-            HardState hardState, boolean changes, List<Entry> entries, List<StateSnapshot> snapshots, long sequence) {
+            HardState hardState, boolean changes, List<Entry> entries, List<AppliedState> snapshots, long sequence) {
 
         String describe(final int nodeId) {
             final HardState shown = changes ? hardState : HardState.NONE;
@@ -23,7 +23,7 @@ final class StorageThreads {
             out.append(shown.term()).append(" Log:0/0");
             out.append(shown.commit() == 0 ? "" : " Commit:" + shown.commit());
             out.append(shown.vote() == 0 ? "" : " Vote:" + shown.vote());
-            out.append(Message.list(entries));
+            out.append(ScriptMessage.list(entries));
             snapshots.forEach(snapshot -> out.append("\n  Snapshot: ").append(snapshot));
             return out.toString();
         }
@@ -56,7 +56,7 @@ final class StorageThreads {
     }
 
     static String describeApply(final int nodeId, final List<Entry> entries) {
-        return Integer.toHexString(nodeId) + "->ApplyThread MsgStorageApply Term:0 Log:0/0" + Message.list(entries);
+        return Integer.toHexString(nodeId) + "->ApplyThread MsgStorageApply Term:0 Log:0/0" + ScriptMessage.list(entries);
     }
 
     private static long bytesOf(final List<Entry> entries) {

@@ -28,7 +28,7 @@ final class BenchmarkSection {
     private final String armB;
     private final List<String> flames;
 
-    BenchmarkSection(final Benchmark benchmark, final String anchor, final Comparison comparison) {
+    BenchmarkSection(final Benchmark benchmark, final String anchor, final SavedComparison comparison) {
         this.benchmark = benchmark;
         this.anchor = anchor;
         armA = comparison.record().armA().name();

@@ -13,7 +13,7 @@ public final class ComparisonConsole {
     private ComparisonConsole() {}
 
     /** Renders the tables and the reasons for unclear verdicts. The summary comes last, so that it is visible in the terminal. */
-    public static String render(final Comparison comparison) {
+    public static String render(final SavedComparison comparison) {
         final ComparisonRecord record = comparison.record();
         final ComparisonTables tables = new ComparisonTables(comparison);
         final StringBuilder text = new StringBuilder();

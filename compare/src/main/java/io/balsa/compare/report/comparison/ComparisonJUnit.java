@@ -29,7 +29,7 @@ public final class ComparisonJUnit {
      * @return the file
      * @throws IOException if the file cannot be written
      */
-    public static Path write(final Comparison comparison) throws IOException {
+    public static Path write(final SavedComparison comparison) throws IOException {
         final ComparisonRecord record = comparison.record();
         return JUnitSuite.write(
                 comparison.directory().resolve(JUnitSuite.NAME),
@@ -39,7 +39,7 @@ public final class ComparisonJUnit {
                 cases(comparison));
     }
 
-    private static List<Case> cases(final Comparison comparison) {
+    private static List<Case> cases(final SavedComparison comparison) {
         final List<Case> cases = new ArrayList<>();
         for (final Benchmark benchmark : comparison.benchmarks()) {
             final double seconds =

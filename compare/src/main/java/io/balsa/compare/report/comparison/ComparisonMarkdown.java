@@ -26,11 +26,11 @@ public final class ComparisonMarkdown {
      * @return the file
      * @throws IOException if the file cannot be written
      */
-    public static Path write(final Comparison comparison) throws IOException {
+    public static Path write(final SavedComparison comparison) throws IOException {
         return Files.writeString(comparison.directory().resolve(NAME), render(comparison));
     }
 
-    private static String render(final Comparison comparison) {
+    private static String render(final SavedComparison comparison) {
         final ComparisonRecord record = comparison.record();
         final Summary summary = Summary.of(comparison);
         final StringBuilder text = new StringBuilder("### Benchmarks: ")
@@ -71,7 +71,7 @@ public final class ComparisonMarkdown {
                 + code(arm.environment().commit7()) + (arm.environment().dirty() ? " with local changes)" : ")");
     }
 
-    private static void appendVerdicts(final StringBuilder text, final Comparison comparison) {
+    private static void appendVerdicts(final StringBuilder text, final SavedComparison comparison) {
         if (comparison.record().verdicts().isEmpty()) {
             return;
         }

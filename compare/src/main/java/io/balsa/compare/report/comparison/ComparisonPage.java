@@ -25,7 +25,7 @@ public final class ComparisonPage {
      * @return the page, {@code report/index.html}
      * @throws IOException if the page cannot be written
      */
-    public static Path write(final Comparison comparison) throws IOException {
+    public static Path write(final SavedComparison comparison) throws IOException {
         final Path directory = comparison.directory();
         final String page = render(comparison, HistoryLink.of(directory));
         final Path file = directory.resolve("report").resolve("index.html");
@@ -33,7 +33,7 @@ public final class ComparisonPage {
         return Files.writeString(file, page);
     }
 
-    private static String render(final Comparison comparison, final String history) throws IOException {
+    private static String render(final SavedComparison comparison, final String history) throws IOException {
         final ComparisonRecord record = comparison.record();
         final StringBuilder sections = new StringBuilder();
         final List<Chart> charts = new ArrayList<>();
@@ -64,7 +64,7 @@ public final class ComparisonPage {
         return Page.render(Page.resource(ComparisonPage.class, "comparison.html"), parts, charts);
     }
 
-    private static String headline(final Comparison comparison) {
+    private static String headline(final SavedComparison comparison) {
         final ComparisonRecord record = comparison.record();
         final String kind =
                 switch (record.kind()) {
@@ -154,7 +154,7 @@ public final class ComparisonPage {
         return "<td class=\"left\" colspan=\"" + columns + "\">" + Words.html(text.isEmpty() ? "none" : text) + "</td>";
     }
 
-    private static String flames(final Comparison comparison) {
+    private static String flames(final SavedComparison comparison) {
         return comparison.flames().isEmpty()
                 ? ""
                 : "<section>\n<h2>Flame graphs</h2>\n" + FlameLinks.list(comparison.flames()) + "</section>\n";

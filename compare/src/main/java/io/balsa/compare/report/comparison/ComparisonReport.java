@@ -11,7 +11,7 @@ public final class ComparisonReport {
 
     /** Prints the tables and the summary, writes all reports, and returns the overall result. */
     public static Standing tell(final ComparisonDirectory directory, final PrintStream out) throws IOException {
-        final Comparison comparison = Comparison.read(directory.path());
+        final SavedComparison comparison = SavedComparison.read(directory.path());
         out.println();
         out.print(ComparisonConsole.render(comparison));
         out.println("report: " + absolute(ComparisonPage.write(comparison)));

@@ -13,11 +13,11 @@ import java.util.OptionalDouble;
 
 /** Creates the tables of a comparison. */
 final class ComparisonTables {
-    private final Comparison comparison;
+    private final SavedComparison comparison;
     private final String armA;
     private final String armB;
 
-    ComparisonTables(final Comparison comparison) {
+    ComparisonTables(final SavedComparison comparison) {
         this.comparison = comparison;
         armA = comparison.record().armA().name();
         armB = comparison.record().armB().name();

@@ -18,10 +18,10 @@ final class ForestPlot {
     /** The axis extends to this multiple of the largest effect. Longer intervals are cut off. */
     private static final double LONGEST = 2.5;
 
-    private final Comparison comparison;
+    private final SavedComparison comparison;
     private final EffectAxis scale;
 
-    ForestPlot(final Comparison comparison) {
+    ForestPlot(final SavedComparison comparison) {
         this.comparison = comparison;
         final List<Verdict> verdicts = comparison.record().verdicts();
         final double ends = largest(verdicts.stream()

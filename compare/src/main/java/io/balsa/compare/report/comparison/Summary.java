@@ -26,7 +26,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
     private static final double SECONDS_PER_MINUTE = 60;
 
     /** Creates the summary. */
-    public static Summary of(final Comparison comparison) {
+    public static Summary of(final SavedComparison comparison) {
         final ComparisonRecord record = comparison.record();
         final Standing standing = Standing.of(record);
         return new Summary(
@@ -99,7 +99,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
         return verdict.estimate() == null ? verdict.key() : verdict.key() + ": " + Words.full(verdict.estimate());
     }
 
-    private static List<String> next(final Comparison comparison, final Standing standing) {
+    private static List<String> next(final SavedComparison comparison, final Standing standing) {
         final ComparisonRecord record = comparison.record();
         final List<String> next = new ArrayList<>();
         if (!record.problems().isEmpty()) {
@@ -146,7 +146,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
      * Returns the estimated time that would decide the inconclusive verdicts. Benchmarks with precise results do not run again when the
      * comparison is continued.
      */
-    private static double minutesToDecide(final Comparison comparison) {
+    private static double minutesToDecide(final SavedComparison comparison) {
         final double missingSeconds = comparison.benchmarks().stream()
                 .mapToDouble(Benchmark::missingSeconds)
                 .sum();

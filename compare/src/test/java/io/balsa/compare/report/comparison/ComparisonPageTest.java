@@ -38,7 +38,7 @@ class ComparisonPageTest {
     @BeforeAll
     static void render() throws IOException {
         SampleComparison.write(directory);
-        file = ComparisonPage.write(Comparison.read(directory));
+        file = ComparisonPage.write(SavedComparison.read(directory));
         page = Files.readString(file);
         charts = chartsOf(page);
     }
@@ -160,7 +160,7 @@ class ComparisonPageTest {
     void shouldShowNoPairsWhenForksDidNotTakeTurns(@TempDir final Path other) throws IOException {
         SampleComparison.write(other, Kind.BASELINE);
 
-        final String html = Files.readString(ComparisonPage.write(Comparison.read(other)));
+        final String html = Files.readString(ComparisonPage.write(SavedComparison.read(other)));
 
         assertThat(html)
                 .contains("compared with saved forks of an earlier session")
@@ -170,13 +170,13 @@ class ComparisonPageTest {
 
     @Test
     void shouldNameTheMissingFileWhenTheDirectoryIsIncomplete(@TempDir final Path other) throws IOException {
-        assertThatThrownBy(() -> ComparisonPage.write(Comparison.read(other)))
+        assertThatThrownBy(() -> ComparisonPage.write(SavedComparison.read(other)))
                 .isInstanceOf(IOException.class)
                 .hasMessage("no comparison here: missing=" + other.resolve("comparison.json"));
 
         Files.copy(directory.resolve("comparison.json"), other.resolve("comparison.json"));
 
-        assertThatThrownBy(() -> ComparisonPage.write(Comparison.read(other)))
+        assertThatThrownBy(() -> ComparisonPage.write(SavedComparison.read(other)))
                 .isInstanceOf(IOException.class)
                 .hasMessage("the forks of this comparison are missing: missing=" + other.resolve("forks.ndjson"));
     }
@@ -187,15 +187,15 @@ class ComparisonPageTest {
         final Path record = other.resolve("comparison.json");
 
         Files.writeString(record, good.replace("\"schemaVersion\" : 1", "\"schemaVersion\" : 9"));
-        assertThatThrownBy(() -> ComparisonPage.write(Comparison.read(other)))
+        assertThatThrownBy(() -> ComparisonPage.write(SavedComparison.read(other)))
                 .hasMessage("comparison with an unsupported schema version: file=" + record + ", expected=1, found=9");
 
         Files.writeString(record, good.replace("\"name\" : \"B\"", "\"name\" : \"A\""));
-        assertThatThrownBy(() -> ComparisonPage.write(Comparison.read(other)))
+        assertThatThrownBy(() -> ComparisonPage.write(SavedComparison.read(other)))
                 .hasMessage("both arms have the same name: comparison=" + other + ", name=A");
 
         Files.writeString(record, good.substring(0, good.length() / 2));
-        assertThatThrownBy(() -> ComparisonPage.write(Comparison.read(other)))
+        assertThatThrownBy(() -> ComparisonPage.write(SavedComparison.read(other)))
                 .hasMessageContaining("not a comparison: file=" + record)
                 .satisfies(thrown -> assertThat(thrown.getMessage()).doesNotContain("\n"));
     }

@@ -27,10 +27,10 @@ class ComparisonTextTest {
     @BeforeAll
     static void render() throws IOException, ParserConfigurationException, SAXException {
         SampleComparison.write(directory);
-        markdown = Files.readString(ComparisonMarkdown.write(Comparison.read(directory)));
+        markdown = Files.readString(ComparisonMarkdown.write(SavedComparison.read(directory)));
         suite = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
-                .parse(ComparisonJUnit.write(Comparison.read(directory)).toFile())
+                .parse(ComparisonJUnit.write(SavedComparison.read(directory)).toFile())
                 .getDocumentElement();
     }
 
@@ -98,7 +98,7 @@ class ComparisonTextTest {
 
         final Element root = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
-                .parse(ComparisonJUnit.write(Comparison.read(other)).toFile())
+                .parse(ComparisonJUnit.write(SavedComparison.read(other)).toFile())
                 .getDocumentElement();
 
         assertThat(((Element) root.getElementsByTagName("error").item(0)).getAttribute("message"))
@@ -107,7 +107,7 @@ class ComparisonTextTest {
 
     @Test
     void shouldEndWithTheResultInTheTerminal() throws IOException {
-        final String text = ComparisonConsole.render(Comparison.read(directory));
+        final String text = ComparisonConsole.render(SavedComparison.read(directory));
 
         assertThat(text)
                 .contains("Verdicts: change of the time per operation, B against A\n")
@@ -126,7 +126,7 @@ class ComparisonTextTest {
                 Files.readString(directory.resolve("comparison.json"))
                         .replaceFirst("\"look\"\\s*:\\s*1", "\"look\": 2"));
 
-        assertThat(ComparisonConsole.render(Comparison.read(other))).containsPattern("effect +98% interval +margin");
+        assertThat(ComparisonConsole.render(SavedComparison.read(other))).containsPattern("effect +98% interval +margin");
     }
 
     private static List<Element> elements(final String name) {

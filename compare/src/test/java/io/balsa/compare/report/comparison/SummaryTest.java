@@ -167,7 +167,7 @@ class SummaryTest {
                                 .toList(),
                         record))
                 .toList();
-        return Summary.of(new Comparison(Path.of(""), record, benchmarks, 2 * benchmarks.size(), List.of()));
+        return Summary.of(new SavedComparison(Path.of(""), record, benchmarks, 2 * benchmarks.size(), List.of()));
     }
 
     private static ForkRecord fork(final String benchmark, final String arm, final double seconds) {

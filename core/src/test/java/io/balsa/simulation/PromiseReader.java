@@ -10,7 +10,7 @@ import io.balsa.network.PeerMessage;
  *
  * <p>Threading: one thread.
  */
-final class MessageReader implements MessageWatch {
+final class PromiseReader implements MessageWatch {
     static final String PROPERTY = "every message makes sense";
 
     private final SimScheduler scheduler;
@@ -23,7 +23,7 @@ final class MessageReader implements MessageWatch {
     private final AppendReplyDecoder appendReply = new AppendReplyDecoder();
     private final MessageText text = new MessageText();
 
-    MessageReader(
+    PromiseReader(
             final SimScheduler scheduler,
             final Checkers checkers,
             final Moments moments,

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A node that has lost its state, or does not trust it, requests a snapshot even though its log is complete (Raft paper, section 7). */
-class SnapshotRequestTest {
+class WantedSnapshotTest {
     private static final Membership THREE = Membership.ofVoters(1, 2, 3);
 
     // ---- the follower

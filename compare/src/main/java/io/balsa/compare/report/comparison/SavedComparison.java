@@ -24,14 +24,14 @@ import java.util.Set;
  * @param forks number of forks of both arms
  * @param flames paths of the flame graphs, relative to the directory, with slashes
  */
-public record Comparison(
+public record SavedComparison(
         Path directory, ComparisonRecord record, List<Benchmark> benchmarks, int forks, List<String> flames) {
     /**
      * Reads a comparison.
      *
      * @throws IOException if a file is missing, damaged or has an unsupported version
      */
-    public static Comparison read(final Path directory) throws IOException {
+    public static SavedComparison read(final Path directory) throws IOException {
         final ComparisonDirectory files = ComparisonDirectory.open(directory);
         final ComparisonRecord record = files.read();
         final String armA = record.armA().name();
@@ -42,7 +42,7 @@ public record Comparison(
         final List<ForkRecord> forks = files.readForks().stream()
                 .filter(fork -> fork.arm().equals(armA) || fork.arm().equals(armB))
                 .toList();
-        return new Comparison(directory, record, benchmarksOf(record, forks), forks.size(), FlameLinks.in(directory));
+        return new SavedComparison(directory, record, benchmarksOf(record, forks), forks.size(), FlameLinks.in(directory));
     }
 
     private static List<Benchmark> benchmarksOf(final ComparisonRecord record, final List<ForkRecord> forks) {

@@ -11,7 +11,7 @@ import java.util.List;
  * @param answers whether the receiver ignores it if the sender is not a member
  * @param text may have several lines
  */
-record Message(String type, int from, int to, boolean answers, String text, Delivery delivery) {
+record ScriptMessage(String type, int from, int to, boolean answers, String text, Delivery delivery) {
     /** Delivers a message to the receiver's core. */
     interface Delivery {
         /** Returns an error, or an empty text if there is none. */
@@ -75,22 +75,22 @@ record Message(String type, int from, int to, boolean answers, String text, Deli
             return this;
         }
 
-        Text snapshot(final StateSnapshot snapshot) {
+        Text snapshot(final AppliedState snapshot) {
             tail.append("\n  Snapshot: ").append(snapshot);
             return this;
         }
 
-        Message request(final Delivery delivery) {
+        ScriptMessage request(final Delivery delivery) {
             return build(false, delivery);
         }
 
-        Message answer(final Delivery delivery) {
+        ScriptMessage answer(final Delivery delivery) {
             return build(true, delivery);
         }
 
-        private Message build(final boolean answers, final Delivery delivery) {
+        private ScriptMessage build(final boolean answers, final Delivery delivery) {
             out.append(" Log:").append(logTerm).append('/').append(logIndex).append(tail);
-            return new Message(type, from, to, answers, out.toString(), delivery);
+            return new ScriptMessage(type, from, to, answers, out.toString(), delivery);
         }
     }
 

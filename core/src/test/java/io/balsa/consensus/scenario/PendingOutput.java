@@ -14,21 +14,21 @@ import java.util.function.Consumer;
  * Collects the output of a core until the script continues it: messages until they are sent, writes until they are done, commits until they
  * are applied.
  */
-final class Effects implements RaftOutput {
+final class PendingOutput implements RaftOutput {
     private final int nodeId;
     private final EntryLog log;
     private final Map<Long, String> contextByReadId = new TreeMap<>();
-    private List<Message> messages = new ArrayList<>();
+    private List<ScriptMessage> messages = new ArrayList<>();
     private List<String> readStates = new ArrayList<>();
     private List<String> notes = new ArrayList<>();
     private long firstUnwritten;
     private long sequence;
-    private StateSnapshot newestState;
+    private AppliedState newestState;
     private long takenIndex;
     private long budgetBytes;
     private boolean budgetUntouched;
 
-    Effects(final int nodeId, final EntryLog log, final StateSnapshot appliedState) {
+    PendingOutput(final int nodeId, final EntryLog log, final AppliedState appliedState) {
         this.nodeId = nodeId;
         this.log = log;
         newestState = appliedState;
@@ -37,15 +37,15 @@ final class Effects implements RaftOutput {
 
     // ---- used by the driver
 
-    List<Message> takeMessages() {
-        final List<Message> taken = messages;
+    List<ScriptMessage> takeMessages() {
+        final List<ScriptMessage> taken = messages;
         messages = new ArrayList<>();
         return taken;
     }
 
     /** Removes and returns the messages after the first {@code kept}. */
-    List<Message> takeMessagesAfter(final int kept) {
-        final List<Message> taken = new ArrayList<>(messages.subList(kept, messages.size()));
+    List<ScriptMessage> takeMessagesAfter(final int kept) {
+        final List<ScriptMessage> taken = new ArrayList<>(messages.subList(kept, messages.size()));
         messages.subList(kept, messages.size()).clear();
         return taken;
     }
@@ -95,7 +95,7 @@ final class Effects implements RaftOutput {
         return takenIndex;
     }
 
-    void onApplied(final StateSnapshot state) {
+    void onApplied(final AppliedState state) {
         newestState = state;
         takenIndex = Math.max(takenIndex, state.index());
     }
@@ -104,7 +104,7 @@ final class Effects implements RaftOutput {
         notes.add(nodeId + " " + text);
     }
 
-    void send(final Message message) {
+    void send(final ScriptMessage message) {
         messages.add(message);
     }
 
@@ -146,7 +146,7 @@ final class Effects implements RaftOutput {
             final long lastTerm,
             final long commitIndex,
             final long commitTerm) {
-        messages.add(Message.text(preVote ? "MsgPreVote" : "MsgVote", nodeId, peerId, term)
+        messages.add(ScriptMessage.text(preVote ? "MsgPreVote" : "MsgVote", nodeId, peerId, term)
                 .log(Words.term(lastIndex, lastTerm), lastIndex)
                 .request(to -> done(() -> {
                     to.raft().onVoteRequest(nodeId, term, preVote, leadershipTransfer, priority, lastIndex, lastTerm);
@@ -163,7 +163,7 @@ final class Effects implements RaftOutput {
             final boolean granted,
             final long commitIndex,
             final long commitTerm) {
-        messages.add(Message.text(preVote ? "MsgPreVoteResp" : "MsgVoteResp", nodeId, peerId, term)
+        messages.add(ScriptMessage.text(preVote ? "MsgPreVoteResp" : "MsgVoteResp", nodeId, peerId, term)
                 .rejectedIf(!granted, 0)
                 .answer(to -> done(() -> {
                     to.raft().onVoteReply(nodeId, term, preVote, granted);
@@ -183,7 +183,7 @@ final class Effects implements RaftOutput {
             final long commitIndex,
             final long readRound) {
         final List<Entry> entries = log.range(prevIndex + 1, prevIndex + entryCount);
-        messages.add(Message.text("MsgApp", nodeId, peerId, term)
+        messages.add(ScriptMessage.text("MsgApp", nodeId, peerId, term)
                 .log(Words.term(prevIndex, prevTerm), prevIndex)
                 .commit(commitIndex)
                 .entries(entries)
@@ -209,7 +209,7 @@ final class Effects implements RaftOutput {
             final long hintTerm,
             final long readRound) {
         // A rejection of index 0 only reports a higher term.
-        messages.add(Message.text("MsgAppResp", nodeId, peerId, term)
+        messages.add(ScriptMessage.text("MsgAppResp", nodeId, peerId, term)
                 .log(rejected ? Words.term(hintIndex, hintTerm) : 0, index)
                 .rejectedIf(rejected && index > 0, hintIndex)
                 .answer(to -> done(
@@ -219,7 +219,7 @@ final class Effects implements RaftOutput {
 
     @Override
     public boolean sendHeartbeat(final int peerId, final long term, final long commitIndex, final long readRound) {
-        messages.add(Message.text("MsgHeartbeat", nodeId, peerId, term)
+        messages.add(ScriptMessage.text("MsgHeartbeat", nodeId, peerId, term)
                 .commit(commitIndex)
                 .request(to -> done(() -> to.raft().onHeartbeat(nodeId, term, commitIndex, readRound))));
         return true;
@@ -227,14 +227,14 @@ final class Effects implements RaftOutput {
 
     @Override
     public boolean sendHeartbeatReply(final int peerId, final long term, final long readRound) {
-        messages.add(Message.text("MsgHeartbeatResp", nodeId, peerId, term)
+        messages.add(ScriptMessage.text("MsgHeartbeatResp", nodeId, peerId, term)
                 .answer(to -> done(() -> to.raft().onHeartbeatReply(nodeId, term, readRound))));
         return true;
     }
 
     @Override
     public boolean sendTimeoutNow(final int peerId, final long term) {
-        messages.add(Message.text("MsgTimeoutNow", nodeId, peerId, term)
+        messages.add(ScriptMessage.text("MsgTimeoutNow", nodeId, peerId, term)
                 .request(to -> done(() -> to.raft().onTimeoutNow(nodeId, term))));
         return true;
     }
@@ -249,16 +249,16 @@ final class Effects implements RaftOutput {
     }
 
     /** Returns a message with the newest state. */
-    Message snapshotOffer(final int peerId, final long term) {
-        final StateSnapshot snapshot = newestState;
-        return Message.text("MsgSnap", nodeId, peerId, term)
+    ScriptMessage snapshotOffer(final int peerId, final long term) {
+        final AppliedState snapshot = newestState;
+        return ScriptMessage.text("MsgSnap", nodeId, peerId, term)
                 .snapshot(snapshot)
                 .request(to -> done(() -> to.receiveSnapshot(nodeId, term, snapshot)));
     }
 
     @Override
     public boolean sendSnapshotRequest(final int peerId, final long term, final long minIndex) {
-        messages.add(Message.text("MsgSnapRequest", nodeId, peerId, term)
+        messages.add(ScriptMessage.text("MsgSnapRequest", nodeId, peerId, term)
                 .log(0, minIndex)
                 .answer(to -> done(() -> to.raft().onSnapshotRequest(nodeId, term, minIndex))));
         return true;
@@ -267,7 +267,7 @@ final class Effects implements RaftOutput {
     @Override
     public boolean sendReadRequest(final int peerId, final long term, final long readId, final boolean unanimous) {
         final Payload context = Payload.data(contextByReadId.getOrDefault(readId, ""));
-        messages.add(Message.text("MsgReadIndex", nodeId, peerId, 0)
+        messages.add(ScriptMessage.text("MsgReadIndex", nodeId, peerId, 0)
                 .entries(List.of(new Entry(0, 0, context)))
                 .request(to -> done(() -> to.raft().onReadRequest(nodeId, term, readId, unanimous))));
         return true;
@@ -275,7 +275,7 @@ final class Effects implements RaftOutput {
 
     @Override
     public boolean sendReadReply(final int peerId, final long term, final long readId, final long index) {
-        messages.add(Message.text("MsgReadIndexResp", nodeId, peerId, term)
+        messages.add(ScriptMessage.text("MsgReadIndexResp", nodeId, peerId, term)
                 .log(0, index)
                 .answer(to -> done(() -> to.raft().onReadReply(nodeId, term, readId, index))));
         return true;

@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Threading: the thread that steps the node.
  */
-final class CommandPort implements ClientPort {
+final class RingClient implements ClientPort {
     private static final long CONNECTION = 1;
     private static final int WINDOW = 1024;
     private static final int HEAD_BYTES = 64;
@@ -31,7 +31,7 @@ final class CommandPort implements ClientPort {
     private final GatewayCounters counters = new GatewayCounters();
     private long sequence;
 
-    CommandPort(final long gatewayId, final IngressRing ingress, final EgressRing egress, final int payloadBytes) {
+    RingClient(final long gatewayId, final IngressRing ingress, final EgressRing egress, final int payloadBytes) {
         this.gatewayId = gatewayId;
         this.ingress = ingress;
         this.egress = egress;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads on followers (dissertation, 6.4), also during the upgrade that enables them. */
-class FollowerReadTest {
+class FollowerQueryTest {
     private static final int WRITES = 20;
     private static final int READS_PER_ROUND = 2_000;
 

@@ -14,8 +14,8 @@ import java.util.Arrays;
  * @param inTerms term in which each one was first seen as committed; leaders of earlier terms need not have it
  * @param leaders leader of each term, 0 for none
  */
-record History(long[] terms, long[] values, long[] inTerms, int[] leaders) {
-    static final History NONE = new History(new long[0], new long[0], new long[0], new int[1]);
+record CommitHistory(long[] terms, long[] values, long[] inTerms, int[] leaders) {
+    static final CommitHistory NONE = new CommitHistory(new long[0], new long[0], new long[0], new int[1]);
 
     /**
      * Returns the history after an event.
@@ -23,9 +23,9 @@ record History(long[] terms, long[] values, long[] inTerms, int[] leaders) {
      * @param nodes all nodes in their current state
      * @throws Violation if a property is violated
      */
-    History after(final ExploredNode node, final ExploredNode[] nodes) {
-        final History led = node.raft().isLeader() ? withLeader(node) : this;
-        final History committed = led.withCommitted(node, nodes);
+    CommitHistory after(final ExploredNode node, final ExploredNode[] nodes) {
+        final CommitHistory led = node.raft().isLeader() ? withLeader(node) : this;
+        final CommitHistory committed = led.withCommitted(node, nodes);
         for (final ExploredNode other : nodes) {
             checkLogMatching(node, other);
         }
@@ -36,7 +36,7 @@ record History(long[] terms, long[] values, long[] inTerms, int[] leaders) {
         return terms.length;
     }
 
-    private History withLeader(final ExploredNode node) {
+    private CommitHistory withLeader(final ExploredNode node) {
         final int term = (int) node.raft().term();
         final int other = term < leaders.length ? leaders[term] : 0;
         if (other == node.id()) {
@@ -55,10 +55,10 @@ record History(long[] terms, long[] values, long[] inTerms, int[] leaders) {
         }
         final int[] longer = Arrays.copyOf(leaders, Math.max(leaders.length, term + 1));
         longer[term] = node.id();
-        return new History(terms, values, inTerms, longer);
+        return new CommitHistory(terms, values, inTerms, longer);
     }
 
-    private History withCommitted(final ExploredNode node, final ExploredNode[] nodes) {
+    private CommitHistory withCommitted(final ExploredNode node, final ExploredNode[] nodes) {
         final int commitIndex = (int) node.raft().commitIndex();
         for (int i = 0; i < Math.min(commitIndex, terms.length); i++) {
             Violation.unless(
@@ -81,7 +81,7 @@ record History(long[] terms, long[] values, long[] inTerms, int[] leaders) {
             moreInTerms[i] = node.raft().term();
         }
         checkDurable(node, commitIndex, nodes);
-        return new History(moreTerms, moreValues, moreInTerms, leaders);
+        return new CommitHistory(moreTerms, moreValues, moreInTerms, leaders);
     }
 
     /** Entries that a leader commits must be on the disks of a quorum. Otherwise, a power cut loses them. */

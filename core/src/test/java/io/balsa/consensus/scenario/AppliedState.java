@@ -3,11 +3,11 @@ package io.balsa.consensus.scenario;
 import io.balsa.consensus.membership.Membership;
 
 /** The state after an entry was applied: the joined data of all entries, and the membership. */
-record StateSnapshot(long index, long term, Membership membership, String content) {
-    static final StateSnapshot NONE = new StateSnapshot(0, 0, Membership.NONE, "");
+record AppliedState(long index, long term, Membership membership, String content) {
+    static final AppliedState NONE = new AppliedState(0, 0, Membership.NONE, "");
 
-    StateSnapshot after(final Entry entry, final Membership newMembership) {
-        return new StateSnapshot(
+    AppliedState after(final Entry entry, final Membership newMembership) {
+        return new AppliedState(
                 entry.index(),
                 entry.term(),
                 newMembership,

@@ -8,10 +8,10 @@ import io.balsa.consensus.membership.MembershipChange;
 import org.agrona.DirectBuffer;
 
 /** Describes the content of a log entry in a few words. */
-final class EntryText {
+final class EntrySummary {
     private static final int COMMAND_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH + CommandEntryDecoder.BLOCK_LENGTH;
 
-    private EntryText() {}
+    private EntrySummary() {}
 
     /**
      * Returns the description of a payload.
