@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param segments ordered by their number
  */
 public record LogInspection(
-        @Nullable String manifestDamage, long baseIndex, long baseTerm, long durableIndex, List<SegmentReport> segments) {
+        @Nullable String manifestDamage,
+        long baseIndex,
+        long baseTerm,
+        long durableIndex,
+        List<SegmentReport> segments) {
     /** Copies the list. */
     public LogInspection {
         segments = List.copyOf(segments);

@@ -88,7 +88,8 @@ final class LogManifest implements AutoCloseable {
     }
 
     /** Creates the manifest of an empty log whose first segment has number 1. */
-    static LogManifest create(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
+    static LogManifest create(final Disk disk, final Path directory, final StorageIdentity identity)
+            throws IOException {
         return create(disk, directory, identity, 1, 1, 0, 0);
     }
 

@@ -270,7 +270,8 @@ final class LogRecovery {
         }
     }
 
-    private void finishCut(final LogManifest read, final LogSegment segment, final SuffixCut cut, final List<Path> later)
+    private void finishCut(
+            final LogManifest read, final LogSegment segment, final SuffixCut cut, final List<Path> later)
             throws IOException {
         durableIndex = Math.min(durableIndex, cut.fromIndex() - 1);
         // Write the record again: it may have been read from the page cache only.

@@ -318,13 +318,15 @@ public final class LogRepair {
         }
     }
 
-    private LogManifest openManifest(final LogInspection inspection, final List<SegmentReport> kept) throws IOException {
+    private LogManifest openManifest(final LogInspection inspection, final List<SegmentReport> kept)
+            throws IOException {
         if (inspection.manifestDamage() == null) {
             return LogManifest.open(disk, directory, identity);
         }
         final long first = firstSegment(inspection);
         final long last = kept.isEmpty() ? first : kept.get(kept.size() - 1).sequence();
-        return LogManifest.create(disk, directory, identity, first, last, inspection.baseIndex(), inspection.baseTerm());
+        return LogManifest.create(
+                disk, directory, identity, first, last, inspection.baseIndex(), inspection.baseTerm());
     }
 
     private void makeEmptySegment(final LogManifest manifest) throws IOException {

@@ -294,7 +294,8 @@ public final class SimDisk implements Disk {
 
     private IOException full(final String action, final Path path) {
         whenRefusing.accept(FailingOperation.ROOM, path);
-        return new DiskFullException(action + " failed: file=" + path, new Refused(FailingOperation.ROOM, action, path));
+        return new DiskFullException(
+                action + " failed: file=" + path, new Refused(FailingOperation.ROOM, action, path));
     }
 
     /** Throws if the power was cut during this operation. The caller then does not know whether the operation has happened. */

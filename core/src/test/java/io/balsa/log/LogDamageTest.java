@@ -92,7 +92,9 @@ class LogDamageTest {
                 at += isZeroAround(whole, at) ? STRIDE_IN_ZEROES : at < SegmentLayout.FRAMES_OFFSET ? 1 : STRIDE;
             }
         }
-        assertThat(opened).as("one slot of the manifest, padding, unused zeroes").isPositive();
+        assertThat(opened)
+                .as("one slot of the manifest, padding, unused zeroes")
+                .isPositive();
         assertThat(refused).as("at least the flipped bytes in 26 large entries").isGreaterThan(26 * 1000 / STRIDE);
     }
 
@@ -209,7 +211,8 @@ class LogDamageTest {
         try (SegmentedLog log = open(later)) {
             log.compactPrefix(log.lastIndex());
         }
-        later.damage(DIRECTORY.resolve(LogManifest.FILE_NAME), 0, disk.contentOf(DIRECTORY.resolve(LogManifest.FILE_NAME)));
+        later.damage(
+                DIRECTORY.resolve(LogManifest.FILE_NAME), 0, disk.contentOf(DIRECTORY.resolve(LogManifest.FILE_NAME)));
 
         assertThat(outcome(later, "older marker"))
                 .contains("missing", segment(2).toString());

@@ -28,7 +28,8 @@ record DiskError(FailingOperation refusal, FileKind file) {
 
     /** Returns the error for a fault of type {@link FaultKind#SYNC_ERROR} or {@link FaultKind#WRITE_ERROR}. */
     static DiskError of(final Fault fault) {
-        final FailingOperation refusal = fault.kind() == FaultKind.SYNC_ERROR ? FailingOperation.FORCE : FailingOperation.WRITE;
+        final FailingOperation refusal =
+                fault.kind() == FaultKind.SYNC_ERROR ? FailingOperation.FORCE : FailingOperation.WRITE;
         final List<DiskError> drawn = ALL.stream()
                 .filter(error -> error.refusal == refusal && error.file.isWrittenAt(fault.moment()))
                 .toList();

@@ -56,7 +56,8 @@ final class StorageThreads {
     }
 
     static String describeApply(final int nodeId, final List<Entry> entries) {
-        return Integer.toHexString(nodeId) + "->ApplyThread MsgStorageApply Term:0 Log:0/0" + ScriptMessage.list(entries);
+        return Integer.toHexString(nodeId) + "->ApplyThread MsgStorageApply Term:0 Log:0/0"
+                + ScriptMessage.list(entries);
     }
 
     private static long bytesOf(final List<Entry> entries) {

@@ -42,7 +42,8 @@ public record SavedComparison(
         final List<ForkRecord> forks = files.readForks().stream()
                 .filter(fork -> fork.arm().equals(armA) || fork.arm().equals(armB))
                 .toList();
-        return new SavedComparison(directory, record, benchmarksOf(record, forks), forks.size(), FlameLinks.in(directory));
+        return new SavedComparison(
+                directory, record, benchmarksOf(record, forks), forks.size(), FlameLinks.in(directory));
     }
 
     private static List<Benchmark> benchmarksOf(final ComparisonRecord record, final List<ForkRecord> forks) {

@@ -126,7 +126,8 @@ class ComparisonTextTest {
                 Files.readString(directory.resolve("comparison.json"))
                         .replaceFirst("\"look\"\\s*:\\s*1", "\"look\": 2"));
 
-        assertThat(ComparisonConsole.render(SavedComparison.read(other))).containsPattern("effect +98% interval +margin");
+        assertThat(ComparisonConsole.render(SavedComparison.read(other)))
+                .containsPattern("effect +98% interval +margin");
     }
 
     private static List<Element> elements(final String name) {
