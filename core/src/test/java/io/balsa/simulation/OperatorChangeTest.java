@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Requests of an operator take effect, or are rejected with a reason. */
 @ExtendWith(QuietNodes.class)
-class AdminRequestsTest {
+class OperatorChangeTest {
     private static final long SECOND_NS = 1_000_000_000L;
 
     private static SimCluster started(final int nodeCount) {
