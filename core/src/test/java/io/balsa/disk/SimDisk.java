@@ -46,12 +46,12 @@ public final class SimDisk implements Disk {
     /** An error that the test requested. */
     public static final class Refused extends IOException {
         private static final long serialVersionUID = 1L;
-        private final FailingOperation refusal;
+        private final IoFault refusal;
         private final transient Path path;
 
-        Refused(final FailingOperation refusal, final String action, final Path path) {
+        Refused(final IoFault refusal, final String action, final Path path) {
             super(
-                    refusal == FailingOperation.ROOM
+                    refusal == IoFault.ROOM
                             ? "No space left on device"
                             : action + " failed: file=" + path + ", reason=Input/output error");
             this.refusal = refusal;
@@ -59,7 +59,7 @@ public final class SimDisk implements Disk {
         }
 
         /** Returns the kind of operation that failed. */
-        public FailingOperation refusal() {
+        public IoFault refusal() {
             return refusal;
         }
 
@@ -86,7 +86,7 @@ public final class SimDisk implements Disk {
     private Predicate<Path> failingWrite = NONE;
     private @Nullable String lyingForce;
     private @Nullable Consumer<Path> duringForce;
-    private BiConsumer<FailingOperation, Path> whenRefusing = (refusal, path) -> {};
+    private BiConsumer<IoFault, Path> whenRefusing = (refusal, path) -> {};
     private long failAtOperation = Long.MAX_VALUE;
     private long reads;
     private long readBytes;
@@ -148,7 +148,7 @@ public final class SimDisk implements Disk {
     }
 
     /** Sets a listener for the failures that the test requested. */
-    public void whenRefusing(final BiConsumer<FailingOperation, Path> listener) {
+    public void whenRefusing(final BiConsumer<IoFault, Path> listener) {
         whenRefusing = listener;
     }
 
@@ -276,26 +276,25 @@ public final class SimDisk implements Disk {
             dead = true;
         }
         if (operations == failAtOperation) {
-            throw refused(action.equals("force") ? FailingOperation.FORCE : FailingOperation.WRITE, action, path);
+            throw refused(action.equals("force") ? IoFault.FORCE : IoFault.WRITE, action, path);
         }
     }
 
     private void look(final Path path) throws IOException {
         reads++;
         if (reads == failAtRead) {
-            throw refused(FailingOperation.READ, "read", path);
+            throw refused(IoFault.READ, "read", path);
         }
     }
 
-    private IOException refused(final FailingOperation refusal, final String action, final Path path) {
+    private IOException refused(final IoFault refusal, final String action, final Path path) {
         whenRefusing.accept(refusal, path);
         return new Refused(refusal, action, path);
     }
 
     private IOException full(final String action, final Path path) {
-        whenRefusing.accept(FailingOperation.ROOM, path);
-        return new DiskFullException(
-                action + " failed: file=" + path, new Refused(FailingOperation.ROOM, action, path));
+        whenRefusing.accept(IoFault.ROOM, path);
+        return new DiskFullException(action + " failed: file=" + path, new Refused(IoFault.ROOM, action, path));
     }
 
     /** Throws if the power was cut during this operation. The caller then does not know whether the operation has happened. */
@@ -312,7 +311,7 @@ public final class SimDisk implements Disk {
         if (failingWrite.test(path)
                 || failingWrite.test(newPath)
                 || (directory != null && failingWrite.test(directory))) {
-            throw refused(FailingOperation.WRITE, action, path);
+            throw refused(IoFault.WRITE, action, path);
         }
     }
 
@@ -400,7 +399,7 @@ public final class SimDisk implements Disk {
         operate("force", directory);
         dieIfDead();
         if (failingForce.test(directory)) {
-            throw refused(FailingOperation.FORCE, "force", directory);
+            throw refused(IoFault.FORCE, "force", directory);
         }
         names.sync(directory);
     }
@@ -430,7 +429,7 @@ public final class SimDisk implements Disk {
             throw new IOException("file ends too early: file=" + path);
         }
         if (content.isWornOut(position, destination.remaining())) {
-            throw refused(FailingOperation.READ, "read", path);
+            throw refused(IoFault.READ, "read", path);
         }
         readBytes += destination.remaining();
         content.read(position, destination);
@@ -450,14 +449,14 @@ public final class SimDisk implements Disk {
             throws IOException {
         operate("write", path);
         if (failingWrite.test(path)) {
-            throw refused(FailingOperation.WRITE, "write", path);
+            throw refused(IoFault.WRITE, "write", path);
         }
         final int growth = Math.max(0, position + bytes.length - content.length());
         if (growth > 0 && growth > freeBytes()) {
             throw full("write", path);
         }
         if (!content.canWrite(position, bytes.length)) {
-            throw refused(FailingOperation.WRITE, "write", path);
+            throw refused(IoFault.WRITE, "write", path);
         }
         roomBytes -= growth;
         content.write(position, bytes);
@@ -484,7 +483,7 @@ public final class SimDisk implements Disk {
         synchronized (this) {
             if (failingForce.test(path)) {
                 content.failForce();
-                throw refused(FailingOperation.FORCE, "force", path);
+                throw refused(IoFault.FORCE, "force", path);
             }
             forcedFiles.add(path);
             if (lyingForce == null || !path.toString().contains(lyingForce)) {

@@ -60,7 +60,7 @@ final class SimFile implements DiskFile {
         try {
             disk.force(path, content);
             if (content.failureCount() != toldFailures) {
-                throw new SimDisk.Refused(FailingOperation.FORCE, "force", path);
+                throw new SimDisk.Refused(IoFault.FORCE, "force", path);
             }
         } finally {
             toldFailures = content.failureCount();

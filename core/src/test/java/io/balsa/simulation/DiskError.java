@@ -1,6 +1,6 @@
 package io.balsa.simulation;
 
-import io.balsa.disk.FailingOperation;
+import io.balsa.disk.IoFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,16 +11,16 @@ import java.util.Locale;
  * @param refusal the failing operation: sync or write
  * @param file kind of file
  */
-record DiskError(FailingOperation refusal, FileKind file) {
+record DiskError(IoFault refusal, FileKind file) {
     /** All errors that a node can encounter. */
     static final List<DiskError> ALL = all();
 
     private static List<DiskError> all() {
         final List<DiskError> errors = new ArrayList<>();
         for (final FileKind file : FileKind.values()) {
-            errors.add(new DiskError(FailingOperation.WRITE, file));
+            errors.add(new DiskError(IoFault.WRITE, file));
             if (file != FileKind.PEERS && file != FileKind.SNAPSHOT) {
-                errors.add(new DiskError(FailingOperation.FORCE, file));
+                errors.add(new DiskError(IoFault.FORCE, file));
             }
         }
         return List.copyOf(errors);
@@ -28,8 +28,7 @@ record DiskError(FailingOperation refusal, FileKind file) {
 
     /** Returns the error for a fault of type {@link FaultKind#SYNC_ERROR} or {@link FaultKind#WRITE_ERROR}. */
     static DiskError of(final Fault fault) {
-        final FailingOperation refusal =
-                fault.kind() == FaultKind.SYNC_ERROR ? FailingOperation.FORCE : FailingOperation.WRITE;
+        final IoFault refusal = fault.kind() == FaultKind.SYNC_ERROR ? IoFault.FORCE : IoFault.WRITE;
         final List<DiskError> drawn = ALL.stream()
                 .filter(error -> error.refusal == refusal && error.file.isWrittenAt(fault.moment()))
                 .toList();

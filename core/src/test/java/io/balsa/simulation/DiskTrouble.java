@@ -1,6 +1,6 @@
 package io.balsa.simulation;
 
-import io.balsa.disk.FailingOperation;
+import io.balsa.disk.IoFault;
 import io.balsa.disk.SimDisk;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class DiskTrouble {
     private final Effects effects;
     private final Runnable onUnreadable;
-    private final Map<FailingOperation, DiskError> errors = new EnumMap<>(FailingOperation.class);
+    private final Map<IoFault, DiskError> errors = new EnumMap<>(IoFault.class);
     private final Set<Path> refusedFiles = new HashSet<>();
     private SimDisk disk = new SimDisk();
 
@@ -44,14 +44,14 @@ final class DiskTrouble {
     }
 
     /** Ends the failures of this kind of operation. */
-    void end(final FailingOperation refusal) {
+    void end(final IoFault refusal) {
         errors.remove(refusal);
         apply();
     }
 
     private void apply() {
-        disk.failForceIf(isRefused(errors.get(FailingOperation.FORCE)));
-        disk.failWriteIf(isRefused(errors.get(FailingOperation.WRITE)));
+        disk.failForceIf(isRefused(errors.get(IoFault.FORCE)));
+        disk.failWriteIf(isRefused(errors.get(IoFault.WRITE)));
     }
 
     private static Predicate<Path> isRefused(final @Nullable DiskError error) {
@@ -63,9 +63,9 @@ final class DiskTrouble {
         return refusedFiles.contains(file);
     }
 
-    private void onRefused(final FailingOperation refusal, final Path path) {
+    private void onRefused(final IoFault refusal, final Path path) {
         refusedFiles.add(path);
-        if (refusal == FailingOperation.READ) {
+        if (refusal == IoFault.READ) {
             onUnreadable.run();
         }
         final DiskError error = errors.get(refusal);

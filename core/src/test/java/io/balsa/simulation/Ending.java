@@ -1,6 +1,6 @@
 package io.balsa.simulation;
 
-import io.balsa.disk.FailingOperation;
+import io.balsa.disk.IoFault;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageException;
 import io.balsa.node.SteppedNode;
@@ -50,7 +50,7 @@ record Ending(Throwable reason, boolean hadStarted, boolean hadToLoad) {
     boolean isExcusedByDisk() {
         return isStorageFailure()
                 && root() instanceof SimDisk.Refused refused
-                && refused.refusal() != FailingOperation.ROOM
+                && refused.refusal() != IoFault.ROOM
                 && isNeeded(FileKind.of(refused.path()), refused.refusal());
     }
 
@@ -59,9 +59,9 @@ record Ending(Throwable reason, boolean hadStarted, boolean hadToLoad) {
      * snapshots and deletes unfinished ones. Writing or sending snapshots can wait, and so can updates of existing files about other
      * members. A full disk never ends a node: the node rejects writes instead.
      */
-    private boolean isNeeded(final FileKind file, final FailingOperation refusal) {
+    private boolean isNeeded(final FileKind file, final IoFault refusal) {
         return switch (file) {
-            case SNAPSHOT -> !hadStarted || (hadToLoad && refusal == FailingOperation.READ);
+            case SNAPSHOT -> !hadStarted || (hadToLoad && refusal == IoFault.READ);
             case UNFINISHED_SNAPSHOT, PARTIAL_SNAPSHOT, PEERS, SNAPSHOT_DIRECTORY -> !hadStarted;
             default -> true;
         };

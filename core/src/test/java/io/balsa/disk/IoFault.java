@@ -1,7 +1,7 @@
 package io.balsa.disk;
 
 /** The kind of operation that a {@link SimDisk} fails on request. */
-public enum FailingOperation {
+public enum IoFault {
     /** Syncing bytes or names. */
     FORCE,
     /** Writing bytes or changing names. */
