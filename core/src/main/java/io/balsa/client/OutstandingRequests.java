@@ -49,6 +49,7 @@ final class OutstandingRequests {
     private long nextToSend;
     private long next;
     private int unanswered;
+    private int sentCount;
     private long tailPosition;
 
     /**
@@ -96,6 +97,11 @@ final class OutstandingRequests {
     /** Returns the number of unanswered requests. */
     int size() {
         return unanswered;
+    }
+
+    /** Returns the number of unanswered requests that were sent on a connection that is still open. */
+    int sentCount() {
+        return sentCount;
     }
 
     int capacityBytes() {
@@ -184,15 +190,21 @@ final class OutstandingRequests {
      * @return number of requests copied
      */
     int pump(final SendBuffer out) {
+        return pump(out, Integer.MAX_VALUE);
+    }
+
+    /** Like {@link #pump(SendBuffer)}, but stops when {@link #sentCount} has reached a limit. */
+    int pump(final SendBuffer out, final int mostSent) {
         int count = 0;
         while (nextToSend < next) {
             final int slot = slot(nextToSend);
             if (!answered[slot] && carriers[slot] == null) {
-                if (!out.append(buffer, offset(slot), lengths[slot])) {
+                if (sentCount >= mostSent || !out.append(buffer, offset(slot), lengths[slot])) {
                     return count;
                 }
                 inDoubtHere[slot] = true;
                 carriers[slot] = out;
+                sentCount++;
                 count++;
             }
             nextToSend++;
@@ -205,6 +217,7 @@ final class OutstandingRequests {
         final int slot = slot(sequence);
         final boolean isSent = out.append(buffer, offset(slot), lengths[slot]);
         if (isSent) {
+            sentCount += carriers[slot] == null ? 1 : 0;
             carriers[slot] = out;
         }
         return isSent;
@@ -232,6 +245,7 @@ final class OutstandingRequests {
         for (long sequence = oldest; sequence < next; sequence++) {
             final int slot = slot(sequence);
             if (carriers[slot] == lost) {
+                sentCount -= answered[slot] ? 0 : 1;
                 carriers[slot] = null;
                 inDoubtBefore[slot] |= inDoubtHere[slot];
                 inDoubtHere[slot] = false;
@@ -265,6 +279,7 @@ final class OutstandingRequests {
         }
         answered[slot(sequence)] = true;
         unanswered--;
+        sentCount -= carriers[slot(sequence)] == null ? 0 : 1;
         while (oldest < next && answered[slot(oldest)]) {
             oldest++;
         }

@@ -29,6 +29,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     private final MemberConnection leader;
     private final @Nullable MemberConnection reader;
     private final OutstandingRequests requests;
+    private final QueryWindow window = new QueryWindow();
     private final RequestEncoder encoder = new RequestEncoder();
     private final ReplyDecoder reply = new ReplyDecoder();
     private String problem = "";
@@ -130,10 +131,11 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         if (isWayNew) {
             adaptToNode();
         }
+        final boolean isHeldBack = isWindowFull();
         while (requests.size() > 0 && nowNs - requests.oldestDeadlineNs() >= 0) {
             final long sequence = requests.oldest();
-            final boolean wasNeverSent = !requests.isInDoubt(sequence);
-            tell(sequence, wasNeverSent ? ResponseStatus.NOT_LEADER : ResponseStatus.OUTCOME_UNKNOWN, NOTHING, 0, 0);
+            final boolean hadNoNode = !isHeldBack && !requests.isInDoubt(sequence);
+            tell(sequence, hadNoNode ? ResponseStatus.NOT_LEADER : ResponseStatus.OUTCOME_UNKNOWN, NOTHING, 0, 0);
         }
     }
 
@@ -145,13 +147,17 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
             return;
         }
         do {
-            final int count = requests.pump(way.sendBuffer());
+            final int count = requests.pump(way.sendBuffer(), window.size());
             if (way == reader) {
                 owedSinceNs = owed == 0 ? nowNs : owedSinceNs;
                 owed += count;
             }
             way.flush(nowNs);
-        } while (way.isUp() && way.sendBuffer().isEmpty() && requests.unsentBytes() > 0);
+        } while (way.isUp() && way.sendBuffer().isEmpty() && requests.unsentBytes() > 0 && !isWindowFull());
+    }
+
+    private boolean isWindowFull() {
+        return requests.sentCount() >= window.size();
     }
 
     /** Returns how long the client may wait for an event before it must call {@link #poll} again, at most {@code mostNs}. */
@@ -327,6 +333,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
                 if (from == reader) {
                     isProblemLogged = false;
                 }
+                window.onAnswer(bodyLength);
                 tell(sequence, status, buffer, bodyOffset, bodyLength);
             }
         }

@@ -79,6 +79,9 @@ public final class FakeNode implements IngressHandler, ClientConfig.LocalNode, A
     public int queries;
     /** Number of received queries, answered or not. */
     int queriesTaken;
+    /** If not null, the answer to all queries. */
+    @Nullable
+    UnsafeBuffer fixedAnswer;
     /** Number of status replies. */
     public int statusReplies;
     /** Number of requested snapshots. */
@@ -309,8 +312,8 @@ public final class FakeNode implements IngressHandler, ClientConfig.LocalNode, A
         queries++;
         final byte[] query = new byte[length];
         buffer.getBytes(offset, query);
-        final UnsafeBuffer body = new UnsafeBuffer(
-                FakeCluster.bytes("answer to " + new String(query, UTF_8) + " after " + cluster.applied.size()));
+        final String text = "answer to " + new String(query, UTF_8) + " after " + cluster.applied.size();
+        final UnsafeBuffer body = fixedAnswer == null ? new UnsafeBuffer(FakeCluster.bytes(text)) : fixedAnswer;
         return egress.offerReply(connectionId, correlationId, ResponseStatus.OK.code(), body, 0, body.capacity());
     }
 
