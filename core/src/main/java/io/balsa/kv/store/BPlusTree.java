@@ -32,6 +32,8 @@ public final class BPlusTree implements AutoCloseable {
     private long size;
     private long versionSum;
     private boolean found;
+    /** Offset of the current {@link LeafEntry} in its leaf, if the key was found. */
+    private int entryOffset;
 
     /** Creates an empty map with memory of its own. */
     public BPlusTree() {
@@ -81,14 +83,20 @@ public final class BPlusTree implements AutoCloseable {
      */
     public boolean seek(final DirectBuffer key, final int offset, final int length) {
         checkKeyLength(length);
-        found = path.seek(balance.root(), key, offset, length);
-        return found;
+        return arrive(path.seek(balance.root(), key, offset, length));
     }
 
     /** Moves to the first entry whose key is greater than the given one, or equal to it. Returns false if there is none. */
     boolean seekFrom(final DirectBuffer key, final int offset, final int length) {
-        found = seek(key, offset, length) || path.slot() < PageLayout.count(path.leaf()) || path.nextLeaf();
-        return found;
+        return seek(key, offset, length) || arrive(path.slot() < PageLayout.count(path.leaf()) || path.nextLeaf());
+    }
+
+    private boolean arrive(final boolean isAtEntry) {
+        found = isAtEntry;
+        if (isAtEntry) {
+            entryOffset = PageLayout.payloadOffset(path.leaf(), path.slot());
+        }
+        return isAtEntry;
     }
 
     /** Returns the length of the current key, which must exist, in bytes. */
@@ -279,7 +287,7 @@ public final class BPlusTree implements AutoCloseable {
 
     /** Returns the offset of the current {@link LeafEntry} in {@link #page}. */
     int payload() {
-        return PageLayout.payloadOffset(path.leaf(), path.slot());
+        return entryOffset;
     }
 
     /** Sets the place of the current entry's last change. */

@@ -27,6 +27,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SlottedPage {
     private static final int NO_SLOT = -1;
+    /**
+     * A search reads up to this many slots in their order, to find those with the head of the key. The processor then loads them all at once.
+     * A binary search would wait for one after the other.
+     */
+    private static final int MOST_SCANNED_SLOTS = 64;
 
     /** Temporary page for compaction. Its contents are undefined between calls. */
     private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[PAGE_LENGTH]);
@@ -62,17 +67,34 @@ final class SlottedPage {
             return ~0;
         }
         final int prefix = prefixLength(page);
-        final int compared = Math.min(prefix, length);
-        final int common = KeyOrder.mismatch(page, keyOffset(page, 0), key, offset, compared);
-        if (common < prefix) {
-            final boolean before = common == length
-                    || Byte.compareUnsigned(key.getByte(offset + common), page.getByte(keyOffset(page, 0) + common))
-                            < 0;
-            return before ? ~0 : ~count;
+        final int slot = length < prefix ? ~0 : searchAfterPrefix(page, prefix, key, offset, length);
+        // Any cell shows the prefix. The caller usually reads this one next, so it costs no extra cache miss.
+        final int sample = keyOffset(page, slot >= 0 ? slot : Math.max(~slot - 1, 0));
+        final int common = KeyOrder.mismatch(page, sample, key, offset, Math.min(prefix, length));
+        if (common == prefix) {
+            return slot;
         }
+        final boolean before = common == length
+                || Byte.compareUnsigned(key.getByte(offset + common), page.getByte(sample + common)) < 0;
+        return before ? ~0 : ~count;
+    }
+
+    /** Searches as if the key started with the prefix of the page. The key must be at least as long as this prefix. */
+    private static int searchAfterPrefix(
+            final DirectBuffer page, final int prefix, final DirectBuffer key, final int offset, final int length) {
         final long head = KeyOrder.head(key, offset + prefix, length - prefix);
         int low = 0;
-        int high = count - 1;
+        int high = count(page) - 1;
+        if (high < MOST_SCANNED_SLOTS) {
+            while (low <= high && Long.compareUnsigned(head(page, low), head) < 0) {
+                low++;
+            }
+            int end = low;
+            while (end <= high && head(page, end) == head) {
+                end++;
+            }
+            high = end - 1;
+        }
         while (low <= high) {
             final int middle = (low + high) >>> 1;
             int order = Long.compareUnsigned(head(page, middle), head);
