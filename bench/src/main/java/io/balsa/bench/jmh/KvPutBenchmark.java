@@ -16,15 +16,15 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Cost of a put into the key-value store, without a snapshot and while a snapshot is open. In the second case, the first write to each page
- * copies it.
+ * Cost of a put into the key-value store with its default settings, without a snapshot and while a snapshot is open. In the second case, the
+ * first write to each page copies it.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class KvPutBenchmark {
     /**
-     * Number of keys that are replaced in turn. 100,000 keys need 28 MiB in about 2,600 pages, and all pages are soon written to. 1,000
+     * Number of keys that are replaced in turn. 100,000 keys need thousands of pages, and all pages are soon written to. 1,000
      * keys fit into a cache.
      */
     @Param({"1000", "100000"})
@@ -42,6 +42,7 @@ public class KvPutBenchmark {
     /** Fills the store. */
     @Setup
     public void fill() {
+        puts.useRevisions();
         for (int i = 0; i < entries; i++) {
             puts.apply(machine, i);
         }
