@@ -43,6 +43,11 @@ final class PeerDialer implements Consumer<SelectionKey> {
      * longer. So a new attempt connects sooner when a network failure ends.
      */
     private static final long FIRST_ANSWER_NS = 2_000_000_000L;
+    /**
+     * Number of attempts to send the Hello after an Introduction. With optional TLS, only every second attempt reaches a peer without TLS.
+     * With a single attempt, these would all be Introductions.
+     */
+    private static final int HELLO_ATTEMPTS = 2;
 
     private enum Phase {
         PAUSED,
@@ -71,8 +76,8 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private boolean isDueNow = true;
     /** Whether the current or last attempt is an Introduction. */
     private boolean isIntroducing;
-    /** Whether the last attempt has sent an Introduction, and a Hello must follow. */
-    private boolean isHelloNext;
+    /** Number of attempts that are left to send a Hello before the next Introduction. */
+    private int helloAttempts;
 
     private long attempt;
     private long resumeAtNs;
@@ -114,7 +119,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
                 shutDown();
                 phase = Phase.PAUSED;
                 isDueNow = true;
-                isHelloNext = false;
+                helloAttempts = 0;
             }
         }
     }
@@ -134,7 +139,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
                 return 0;
             case FAILED:
                 lookup.onFailed(address(), nowNs);
-                resumeAtNs = nowNs + (isHelloNext ? 0 : backoff.nextPauseNs());
+                resumeAtNs = nowNs + (helloAttempts > 0 ? 0 : backoff.nextPauseNs());
                 phase = Phase.PAUSED;
                 return 1;
             case PAUSED:
@@ -197,8 +202,8 @@ final class PeerDialer implements Consumer<SelectionKey> {
             return 0;
         }
         isDueNow = false;
-        isIntroducing = needsIntroduction && !isHelloNext;
-        isHelloNext = false;
+        isIntroducing = needsIntroduction && helloAttempts == 0;
+        helloAttempts = Math.max(0, helloAttempts - 1);
         phase = Phase.RESOLVING;
         return 1;
     }
@@ -245,7 +250,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
         if (message.hasRemaining()) {
             throw new IOException("a new connection did not accept " + message.limit() + " bytes");
         }
-        isHelloNext = isIntroducing && sendsHello();
+        helloAttempts = isIntroducing && sendsHello() ? HELLO_ATTEMPTS : 0;
         answer.clear();
         phase = Phase.GREETING;
         key.interestOps(SelectionKey.OP_READ);

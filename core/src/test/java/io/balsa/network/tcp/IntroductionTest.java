@@ -2,15 +2,20 @@ package io.balsa.network.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.tools.TestAuthority;
 import io.balsa.network.Announcement;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.PeerAddress;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Ports;
+import io.balsa.tls.TlsConfig;
+import io.balsa.tls.TlsMode;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,6 +44,21 @@ class IntroductionTest {
             member.transport().setPeers(List.of());
             TcpNode.await("disconnected", () -> !newcomer.transport().isConnected(2), member, newcomer);
             assertThat(member.count(NetworkCounter.BAD_HANDSHAKES)).isZero();
+        }
+    }
+
+    /** A cluster changes to TLS node by node. Each plain connection follows a failed attempt with TLS. */
+    @Test
+    void shouldConnectWhenOnlyThisNodeOffersTls(@TempDir final Path folder) {
+        final TlsConfig tls = new TestAuthority(folder).node(TlsMode.OPTIONAL, TcpNode.CLUSTER_ID, 3);
+        try (TcpNode member = new TcpNode(2, SETTINGS, known);
+                TcpNode newcomer =
+                        introduced(new TcpNode(3, tls, SETTINGS, new RecordingHandler(), member.address()), 3)) {
+            TcpNode.await("introduced", () -> !known.events().isEmpty(), member, newcomer);
+
+            member.transport().setPeers(List.of(newcomer.address()));
+
+            TcpNode.await("connected", () -> newcomer.transport().isConnected(2), member, newcomer);
         }
     }
 

@@ -7,11 +7,13 @@ import io.balsa.network.NodeIdentity;
 import io.balsa.network.PeerAddress;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.ReadyKeys;
+import io.balsa.tls.TlsConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.Selector;
+import java.nio.channels.spi.SelectorProvider;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -42,7 +44,7 @@ final class TcpNode implements AutoCloseable {
             final TcpSettings settings,
             final FrameHandler handler,
             final PeerAddress... members) {
-        this(clusterId, id, ProtocolVersions.SPOKEN, anyPort(), settings, handler, members);
+        this(clusterId, id, ProtocolVersions.SPOKEN, TlsConfig.OFF, anyPort(), settings, handler, members);
     }
 
     /** Creates a node that supports other versions. */
@@ -52,19 +54,30 @@ final class TcpNode implements AutoCloseable {
             final TcpSettings settings,
             final FrameHandler handler,
             final PeerAddress... members) {
-        this(CLUSTER_ID, id, versions, anyPort(), settings, handler, members);
+        this(CLUSTER_ID, id, versions, TlsConfig.OFF, anyPort(), settings, handler, members);
+    }
+
+    /** Creates a node that uses TLS. */
+    TcpNode(
+            final int id,
+            final TlsConfig tls,
+            final TcpSettings settings,
+            final FrameHandler handler,
+            final PeerAddress... members) {
+        this(CLUSTER_ID, id, ProtocolVersions.SPOKEN, tls, anyPort(), settings, handler, members);
     }
 
     private TcpNode(
             final long clusterId,
             final int id,
             final ProtocolVersions versions,
+            final TlsConfig tls,
             final InetSocketAddress address,
             final TcpSettings settings,
             final FrameHandler handler,
             final PeerAddress... members) {
         this.id = id;
-        selector = openSelector();
+        selector = openSelector(tls);
         transport = new TcpTransport(
                 selector,
                 new NodeIdentity(clusterId, id, 100 + id),
@@ -83,6 +96,7 @@ final class TcpNode implements AutoCloseable {
                         CLUSTER_ID,
                         8,
                         ProtocolVersions.SPOKEN,
+                        TlsConfig.OFF,
                         address,
                         TcpSettings.forMessagesUpTo(4096),
                         new RecordingHandler())
@@ -93,9 +107,9 @@ final class TcpNode implements AutoCloseable {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     }
 
-    private static Selector openSelector() {
+    private static Selector openSelector(final TlsConfig tls) {
         try {
-            return Selector.open();
+            return tls.over(SelectorProvider.provider()).openSelector();
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
