@@ -111,20 +111,23 @@ final class AppendBuffer {
     /**
      * Writes all waiting frames. Before the first frame of a segment, it writes the segment's header, even if no frame waits. Only the last
      * file may be without a header, so call this method before another file is created.
+     *
+     * @return the segment that was written. The entries of all earlier segments are durable
      */
-    synchronized void write() throws IOException {
-        if (!segment.hasHeader()) {
+    synchronized LogSegment write() throws IOException {
+        final LogSegment active = segment;
+        if (!active.hasHeader()) {
             previous.force();
-            segment.writeHeader();
+            active.writeHeader();
             unpinPrevious();
         }
         final int to = (int) END.getAcquire(this);
-        final int from = segment.written();
-        if (from == to) {
-            return;
+        final int from = active.written();
+        if (from != to) {
+            writeView.limit(to - base).position(from - base);
+            active.write(writeView);
         }
-        writeView.limit(to - base).position(from - base);
-        segment.write(writeView);
+        return active;
     }
 
     /** Returns whether {@link #write} would only write a few frames. At the start of a segment, it also syncs. Appender only. */

@@ -294,26 +294,27 @@ final class SegmentAllocator {
         nextSequence = sequence + 1;
         if (disk.exists(next)) {
             // The file may exist even if it could not be opened.
-            remove(next);
+            remove(next, 0);
         }
         for (int i = later.length - 1; i >= 0; i--) {
             later[i].discard();
-            remove(later[i].path());
+            remove(later[i].path(), later[i].capacity());
         }
         open.openAmongOthers(() -> disk.syncDirectory(directory));
         taken = null;
     }
 
     /**
-     * Deletes a file, or uses it for the next spare if there is no other. The log has already promised room for the entries that replace the
-     * removed ones. If the disk is full, another program could use the space of a deleted file first. The spare gets the length of the file,
-     * and is filled with zeroes as usual.
+     * Deletes a file, or uses it for the next spare if it is the longest so far. The log has already promised room for the entries that
+     * replace the removed ones, in the active segment or in the spare. If the disk is full, another program could use the space of a deleted
+     * file first. The spare gets the length of the file, and is filled with zeroes as usual.
      */
-    private void remove(final Path file) throws IOException {
-        if (unfinished != null) {
+    private void remove(final Path file, final int capacity) throws IOException {
+        if (unfinished != null && capacity <= segmentBytes) {
             disk.delete(file);
             return;
         }
+        discardUnfinished();
         disk.rename(file, unfinishedPath());
         open.openAmongOthers(() -> unfinished = disk.open(unfinishedPath()));
         isReused = false;

@@ -33,16 +33,6 @@ final class SegmentList {
         return current[current.length - 1];
     }
 
-    /** Syncs the written entries. The header of the last segment is written only after all entries of the previous one are durable. */
-    void force() throws IOException {
-        final LogSegment[] current = segments;
-        final LogSegment last = current[current.length - 1];
-        if (current.length > 1 && !last.hasHeader()) {
-            current[current.length - 2].force();
-        }
-        last.force();
-    }
-
     /** Returns the segment with an entry that must be in the log. */
     LogSegment holding(final long index) {
         final LogSegment[] current = segments;

@@ -408,8 +408,8 @@ public final class SegmentedLog implements LogStore {
         condition.requireUsable();
         // Read this before the write: the sync need not cover entries that are published later.
         final long covered = (long) LAST_INDEX.getAcquire(this);
-        tail.write();
-        segments.force();
+        // The appender may end and compact this segment meanwhile, so the list of segments may no longer have it.
+        tail.write().force();
         manifest.synced(covered);
     }
 

@@ -172,6 +172,30 @@ class LogRollTest {
         }
     }
 
+    /** The room is in the active segment. The spare is shorter, because the node was restarted with another segment size. */
+    @Test
+    void shouldAppendTheEntriesThatItHasRoomForWhenALongerSegmentIsRemovedBefore() {
+        final LogConfig longer = new LogConfig(4 * CONFIG.segmentBytes(), CONFIG.bufferBytes());
+        SegmentedLog.create(disk, DIRECTORY, IDENTITY, longer);
+        try (SegmentedLog log = SegmentedLog.open(disk, DIRECTORY, IDENTITY, longer)) {
+            append(log, 60, 1, 1000);
+        }
+        try (SegmentedLog log = open(disk)) {
+            log.prepare();
+            assertThat(log.usage().segments()).isEqualTo(2);
+            assertThat(log.usage().hasSpare()).isTrue();
+            disk.leaveRoom(0);
+            assertThat(log.canTake(30 * EntryFrame.alignedLength(1000))).isTrue();
+
+            log.truncateSuffix(59);
+            disk.leaveRoom(0);
+            append(log, 30, 2, 1000);
+        }
+        try (SegmentedLog log = open(disk)) {
+            assertThat(read(log)).hasSize(88).endsWith(new LogFixture.Entry(2, 1000));
+        }
+    }
+
     /** For example, after a snapshot that replaces the log was received while the log itself fills the disk. */
     @Test
     void shouldHaveRoomForANewLogWhenOldSegmentsAreRemovedFromAFullDisk() {
@@ -244,6 +268,40 @@ class LogRollTest {
 
             assertThat(appending).isEmpty();
             assertThat(read(log)).hasSize(102);
+        }
+    }
+
+    /**
+     * The appender ends the segment and compacts it after a sync has written its entries. The manifest still names the segment. If it counted
+     * these entries as durable without a sync, the log would look damaged after a power cut.
+     */
+    @Test
+    void shouldSyncTheWrittenSegmentEvenIfItIsCompactedMeanwhile(@TempDir final Path folder) {
+        final Path directory = folder.resolve("log");
+        final Path first = directory.resolve("0000000001.log");
+        final List<SegmentedLog> appending = new ArrayList<>();
+        final List<String> operations = new ArrayList<>();
+        final Disk files = WatchedDisk.of((operation, file) -> {
+            if (file.path().equals(first)) {
+                operations.add(operation);
+                if (operation.equals("write") && !appending.isEmpty()) {
+                    final SegmentedLog log = appending.remove(0);
+                    append(log, 1, 1000);
+                    log.compactPrefix(log.lastIndex());
+                }
+            }
+        });
+        SegmentedLog.create(files, directory, IDENTITY, CONFIG);
+        try (SegmentedLog log = SegmentedLog.open(files, directory, IDENTITY, CONFIG)) {
+            append(log, 10, 1, 1000);
+            log.force();
+            append(log, 1, 1000);
+            appending.add(log);
+
+            log.force();
+
+            assertThat(log.firstIndex()).isEqualTo(12);
+            assertThat(operations).endsWith("write", "force");
         }
     }
 }
