@@ -5,20 +5,22 @@
  *
  * <pre>
  *   1  bytes from a socket        gateway/ClientGateway.doWork
- *   2  request on the ring        client/IngressRing.offerCommand
- *   3  duty cycle takes a batch   node/ConsensusAgent.doWork
+ *   2  request on the ring        gateway/RequestDispatcher -> client/IngressRing.offerCommand
+ *   3  duty cycle takes a batch   node/ConsensusAgent.doWork -> ClientRequests
  *   4  index and term assigned    consensus/Raft.propose -> Leader
  *   5  entry into the buffer      log/LogStore.append -> AppendBuffer
  *   6  effects leave the core     consensus/Raft.drain -> node/OutputRouter
- *      6a write and sync          log/LogSyncAgent, on threads of its own -> Raft.onPersisted
+ *      6a write and sync          log/LogSyncAgent, on a separate thread -> Raft.onPersisted
  *      6b the same bytes to peers network/PeerPublisher
  *   7  follower side              network/PeerDispatcher -> Raft.onAppendRequest -> LogStore.append -> sync -> answer
  *   8  quorum, commit index       Leader -> ProgressTracker -> JointQuorum
  *   9  apply                      statemachine/ApplyAgent -> StateMachine.apply
- *   10 response                   client/EgressRing -> ClientGateway.doWork
+ *   10 response                   client/EgressRing -> gateway/ReplyRouter -> ReplyWriter
  * </pre>
  *
  * <p>{@link io.balsa.node.CommandStage} defines times between these steps on the leader. A node can record them.
+ *
+ * <p>{@code docs/architecture.md} describes reads, threads and files, and says where each rule is decided.
  */
 @NullMarked
 package io.balsa;

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Reads an archive without changes, also while nodes write to it. It verifies every checksum, and that each entry follows a base.
+ * Reads an archive without changes, even while nodes write to it. It verifies every checksum, and that each entry follows a base.
  *
  * <p>Threading: one owner; blocks for the disk. Errors: damage is reported in the result. A {@link StorageException} means that a folder cannot
  * be listed, that a file has another format, or that the files belong to different logs.

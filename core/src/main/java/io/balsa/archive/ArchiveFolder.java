@@ -81,7 +81,7 @@ final class ArchiveFolder implements AutoCloseable {
     }
 
     /**
-     * Returns whether the files belong to the log of the node. False while the node does not know its origin, but the files have one.
+     * Returns whether the files belong to the log of the node. False if the files have an origin, and the node does not know its own yet.
      *
      * @throws StorageException if they belong to another log
      */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the archive of a running node. Each call of {@link #doWork} brings it up to date.
  *
- * <p>Threading: one thread, which has no other work, because the disk may block it for any time. Any thread may call {@link #failure},
+ * <p>Threading: one thread, which has no other work, because the disk may block it for an unlimited time. Any thread may call {@link #failure},
  * {@link #lagNs}, {@link #bytes} and {@link #cancelSnapshots}.
  *
  * <p>Errors: none are thrown. After a failure, the archiver closes its files. The next attempt begins with what is on the disk.
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Archiver implements AutoCloseable {
     /** Time between two calls of {@link #doWork}. */
     public static final long INTERVAL_NS = 100_000_000L;
-    /** Time between two looks at the folder, and between two attempts after a failure. */
+    /** Time between two checks of the folder, and between two attempts after a failure. */
     static final long SURVEY_NS = 1_000_000_000L;
     /** Time between two attempts to copy a snapshot. */
     static final long SNAPSHOT_RETRY_NS = 10_000_000_000L;

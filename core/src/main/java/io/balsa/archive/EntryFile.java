@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * A file with entries in an archive, as far as its head has counted them.
+ * A file with entries in an archive, up to the last entry that its head counts.
  *
  * @param path path of the file
  * @param head its first record

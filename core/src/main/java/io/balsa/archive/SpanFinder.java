@@ -129,7 +129,7 @@ final class SpanFinder implements EntryConsumer {
         firstClockMs = UNKNOWN_MS;
     }
 
-    /** A base before the first time in the log existed at that time, even if the node has copied it much later. */
+    /** If a base is before the first time entry of the log, it already existed at that time. The node may have copied it much later. */
     private Base withClock(final Base base) {
         return base.index() < firstClockIndex
                 ? new Base(base.snapshot(), base.index(), Math.min(base.timeMs(), firstClockMs))

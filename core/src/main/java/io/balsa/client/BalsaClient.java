@@ -115,7 +115,7 @@ public final class BalsaClient implements AutoCloseable {
 
     /**
      * Sends a query to the state machine and waits for the answer. The answer reflects every command that was answered before this call
-     * (linearizable), whichever node {@link ClientConfig.Builder#readFrom answers}.
+     * (linearizable), even if {@link ClientConfig.Builder#readFrom another node} than the leader answers.
      *
      * @return response of the state machine
      * @throws NoLeaderException if no leader answered within the request timeout
@@ -283,7 +283,7 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     /**
-     * Returns whether the calling thread must not wait: the client's thread frees places in the queue, and the thread of a local node
+     * Returns whether the calling thread must not wait. The client's thread frees places in the queue, and the thread of a local node
      * produces the answers.
      */
     private boolean mustNotWait() {

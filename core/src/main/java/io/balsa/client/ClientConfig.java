@@ -254,8 +254,8 @@ public final class ClientConfig {
         }
 
         /**
-         * Adds nodes that answer queries. This takes load off the leader, or avoids a long way to it. By default, all queries go to the
-         * leader.
+         * Adds nodes that answer queries. This takes load off the leader, or avoids the latency to a distant leader. By default, all queries
+         * go to the leader.
          *
          * <p>The answers are as fresh as the leader's: a follower first asks the leader how far it must have applied the log (dissertation,
          * 6.4). If none of these nodes is available, queries go to the leader.
@@ -297,7 +297,7 @@ public final class ClientConfig {
             return this;
         }
 
-        /** Sets how long one of both sides may be silent before the client sends a ping. Default: 250 ms. */
+        /** Sets how long either side may be silent before the client sends a ping. Default: 250 ms. */
         public Builder pingInterval(final Duration interval) {
             pingInterval = interval;
             return this;

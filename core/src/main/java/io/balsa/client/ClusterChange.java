@@ -27,7 +27,8 @@ public final class ClusterChange {
      * @param nodeId the node that becomes leader, is added or is removed; ids start at 1
      * @return the members after the change, such as {@code voters=(1 2 3) learners=(4)}
      * @throws NoLeaderException if no leader accepted the request within the request timeout: nothing changed
-     * @throws IndeterminateOutcomeException if the change may or may not take effect; also if an answer was lost and the repetition is rejected
+     * @throws IndeterminateOutcomeException if the change may or may not take effect, for example if an answer was lost and the repetition
+     *     is rejected
      * @throws ConnectionRefusedException if a node rejects this client, for example because it belongs to another cluster
      * @throws ClientException if the leader rejected the change; the message has the reason: nothing changed
      */

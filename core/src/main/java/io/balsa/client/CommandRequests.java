@@ -290,7 +290,7 @@ final class CommandRequests {
     }
 
     /**
-     * Ends the commands that exceed the leader's limit. The leader would close the connection at each of them, and later commands would
+     * Ends the commands that exceed the leader's limit. The leader would close the connection when it receives one of them, and later commands would
      * never be sent.
      */
     private void giveUpLarge() {

@@ -41,7 +41,7 @@ public interface EgressHandler {
      * The leader has changed since the last call.
      *
      * @param leaderId 0 if unknown
-     * @param self whether this node is the leader; true also if it lost its leadership and regained it since the last call
+     * @param self whether this node is the leader; true even if it lost its leadership and regained it since the last call
      */
     void onLeaderChanged(int leaderId, boolean self);
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   REPLY             | connectionId | correlationId | status    | response ... |
  * </pre>
  *
- * <p>The current leader is not a record on the ring but a separate field: it must reach the gateway even if the ring is full, and only the
+ * <p>The current leader is not a record on the ring but a separate field. It must reach the gateway even if the ring is full, and only the
  * newest value counts. The gateway handles a change of the leader before the records on the ring, so that clients learn at once that a
  * leader is lost.
  *

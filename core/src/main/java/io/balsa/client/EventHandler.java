@@ -18,7 +18,7 @@ public interface EventHandler {
     void onEvent(long number, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Some events of the current session are lost, because this client was too slow or was disconnected for too long, or because they exceed
+     * Some events of the current session are lost. This client was too slow or was disconnected for too long, or the events exceed
      * {@code max.response.bytes} of the node.
      *
      * @param firstNumber number of the first lost event

@@ -29,7 +29,7 @@ public interface IngressHandler {
      * A query that may be answered without messages to other nodes. By default, it is handled like a linearizable one, whose answer is only
      * fresher.
      *
-     * @param maxAgeNs highest age of the state in nanoseconds; negative for a linearizable query that accepts the lease of the leader
+     * @param maxAgeNs maximum age of the state in nanoseconds; negative for a linearizable query that accepts the lease of the leader
      */
     default boolean onRelaxedQuery(
             final long connectionId,

@@ -134,7 +134,7 @@ public final class IngressRing {
     /**
      * Adds a query that may be answered without messages to other nodes.
      *
-     * @param buffer contains the highest age of the state in nanoseconds, as a little-endian long, and then the query
+     * @param buffer contains the maximum age of the state in nanoseconds, as a little-endian long, and then the query
      * @param length length of both in bytes
      * @return false if the ring is full
      */

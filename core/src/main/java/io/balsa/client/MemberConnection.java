@@ -314,7 +314,7 @@ final class MemberConnection implements AutoCloseable {
         };
     }
 
-    /** Passes on an answer. Only an answer ends the search: after a mere welcome, the node may still disconnect. */
+    /** Passes on an answer. Only an answer ends the search: after only a welcome, the node may still disconnect. */
     private boolean onAnswer(
             final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {
         if (searching && wantsLeader && phase == Phase.UP) {

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  *   position    head                                         tail          frames in a ring of bytes, none wraps
  * </pre>
  *
- * <p>Answers may arrive in any order. Memory is freed from the oldest request on. A request is "in doubt" if a node may have carried it
- * out, or may still do so. The copy sent on the current connection is tracked separately from earlier copies, because a rejection is only
- * about the current one.
+ * <p>Answers may arrive in any order. Memory is freed from the oldest request on. A request is "in doubt" if a node may have executed it, or
+ * may still do so. The copy sent on the current connection is tracked separately from earlier copies, because a rejection is only about the
+ * current one.
  *
  * <p>Threading: one owner. Ownership: the memory is its own.
  */
@@ -36,7 +36,7 @@ final class OutstandingRequests {
     private final long[] positions;
     private final int[] lengths;
     private final long[] deadlinesNs;
-    /** Whether the copy sent on the current connection may have an effect. */
+    /** Whether the request, as sent on the current connection, may have an effect. */
     private final boolean[] inDoubtHere;
     /** Whether a copy sent on an earlier connection may have an effect. */
     private final boolean[] inDoubtBefore;
@@ -258,7 +258,7 @@ final class OutstandingRequests {
         return sequence >= oldest && sequence < next && !answered[slot(sequence)];
     }
 
-    /** Returns whether a node may have carried out the request, or may still do so. */
+    /** Returns whether a node may have executed the request, or may still do so. */
     boolean isInDoubt(final long sequence) {
         return inDoubtHere[slot(sequence)] || inDoubtBefore[slot(sequence)];
     }

@@ -249,8 +249,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Ends the queries that exceed the node's limit. The node would close the connection at each of them, and later queries would never be
-     * sent. The same is true for queries that an older release does not know, so it gets them in another form.
+     * Ends the queries that exceed the node's limit. The node would close the connection when it receives one of them, and later queries
+     * would never be sent. The same is true for queries that an older release does not know, so it gets them in another form.
      */
     private void adaptToNode() {
         final MemberConnection way = way();

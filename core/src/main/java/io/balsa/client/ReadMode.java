@@ -21,7 +21,7 @@ import java.time.Duration;
  * <p>Threading: immutable.
  */
 public final class ReadMode {
-    /** The highest age of the state in the protocol: the answer may have any age. */
+    /** The maximum age of the state in the protocol: the answer may have any age. */
     public static final long ANY_AGE = Long.MAX_VALUE;
 
     /** Linearizable, and independent of all clocks. This is the default. */
@@ -67,7 +67,7 @@ public final class ReadMode {
         return maxAgeNs >= 0;
     }
 
-    /** Returns the highest age of the state in nanoseconds, as in the protocol. Negative if the mode is not local. */
+    /** Returns the maximum age of the state in nanoseconds, as in the protocol. Negative if the mode is not local. */
     long maxAgeNs() {
         return maxAgeNs;
     }

@@ -53,7 +53,7 @@ final class RequestEncoder {
     private final PingEncoder ping = new PingEncoder();
     private byte[] credentials = {};
 
-    /** Sets what requests to administer the cluster contain to prove who sends them. */
+    /** Sets the credentials for requests that administer the cluster. */
     void credentials(final byte[] bytes) {
         credentials = bytes;
     }

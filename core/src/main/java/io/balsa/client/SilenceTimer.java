@@ -3,10 +3,10 @@ package io.balsa.client;
 /**
  * Decides when a client sends a ping, and when a node has been silent for too long.
  *
- * <p>A ping is due if one of both sides was silent for the ping interval. So the node also sees that a client is alive that only receives.
+ * <p>A ping is due if either side was silent for the ping interval. So a client that only receives also shows the node that it is alive.
  *
- * <p>On a slow network, a long request may take longer than the timeout, and the ping waits behind it. So it also counts as a sign of life if a
- * full connection has room again, because the node has then received something.
+ * <p>On a slow network, a long request may take longer than the timeout, and the ping waits behind it. So the node also counts as alive if a
+ * full connection has room again, because it has then received something.
  *
  * <p>Threading: one owner.
  */

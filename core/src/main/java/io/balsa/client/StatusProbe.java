@@ -252,7 +252,7 @@ public final class StatusProbe implements AutoCloseable {
         }
     }
 
-    /** Disconnects after each failure. Otherwise, a late answer could be taken for the answer to the next request. */
+    /** Disconnects after each failure. Otherwise, a late answer could be mistaken for the answer to the next request. */
     private void disconnect() {
         greeted = false;
         connection.close();

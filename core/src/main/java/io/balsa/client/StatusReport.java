@@ -82,7 +82,7 @@ public record StatusReport(
         TimeDistribution syncTimes,
         long stateAgeNs,
         StateDifference stateDifference) {
-    /** Creates a report without the origin of the log, without versions of commands, times and differences. */
+    /** Creates a report that has no log origin, command versions, times or state differences. */
     public StatusReport(
             final long clusterId,
             final int nodeId,

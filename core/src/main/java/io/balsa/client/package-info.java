@@ -10,8 +10,8 @@
  *
  * <p>Each command is applied exactly once (Raft dissertation, section 6.3). A client opens a session through the log and numbers its
  * commands. If the leader changes, the client sends the unanswered commands again, with the same session and numbers. The replicated
- * session table recognizes repeated commands and returns the earlier response. The result is unknown only if the client gives up at its
- * deadline.
+ * session table recognizes repeated commands and returns the earlier response. The result is unknown after a deadline, a close or an
+ * interrupt, or if the cluster has dropped the session. It is also unknown if the next leader has no room for the command.
  *
  * <p>The commands of a session keep their order. A leader accepts the commands of a connection only without a gap
  * ({@link io.balsa.gateway.CommandOrder}), and only from the newest connection of the session.
@@ -24,7 +24,7 @@
  * {@link io.balsa.client.ClusterChange} changes the members or the leader. {@link io.balsa.client.SnapshotRequest} requests a snapshot for
  * a backup.
  *
- * <p>A program that brings its own way from clients to a node implements {@link io.balsa.client.ClientPort}. It passes requests to the
+ * <p>A program that has its own transport from clients to a node implements {@link io.balsa.client.ClientPort}. It passes requests to the
  * node on the {@link io.balsa.client.IngressRing}, and gets the answers from the {@link io.balsa.client.EgressRing}. By default,
  * {@code io.balsa.gateway} does this.
  *

@@ -115,7 +115,7 @@ final class Follower {
     }
 
     /**
-     * Handles an append of the current leader whose entries the log has no room for. It still shows how far the logs are equal, and what is
+     * Handles an append of the current leader if the log has no room for its entries. It still shows how far the logs are equal, and what is
      * committed.
      *
      * <p>The node acknowledges what it has only if that is news. After each acknowledgement the leader would send more entries at once.
@@ -181,7 +181,7 @@ final class Follower {
         return SnapshotVerdict.WANTED;
     }
 
-    /** Handles the confirmation of reads up to this one by the current leader. */
+    /** Handles the confirmation of reads up to this one, which the current leader has sent. */
     void onReadConfirmed(final long readId, final long index) {
         if (reads.onLeaderConfirmed(readId, index)) {
             lostEntries.onReadConfirmed(readId, index);

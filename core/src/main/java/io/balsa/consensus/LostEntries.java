@@ -4,7 +4,7 @@ package io.balsa.consensus;
  * Recovery of a node that has lost log entries after it acknowledged them. Its disk was emptied, replaced by an old copy, or repaired.
  *
  * <p>Raft requires that a voter keeps what it has acknowledged, and its term and vote (paper, 5.4.3). A node that has lost some of this
- * could help to elect a leader without committed entries. So it returns in steps:
+ * could help to elect a leader that lacks committed entries. So it returns in steps:
  *
  * <pre>
  *   step             the node sends                                     until
@@ -24,7 +24,7 @@ package io.balsa.consensus;
  *
  * <p>Step 2 ends when two things are committed and durable on this node. The first is an entry of its current term, because the leader of
  * that term has all entries committed in earlier terms. The second is everything that this leader had committed when the other voters
- * confirmed it, perhaps with the help of this node. It is not sufficient to have the entries that are known to be lost, because the node may
+ * confirmed it, perhaps with the help of this node. It is not sufficient to get back only the entries whose loss is known, because the node may
  * have acknowledged more.
  *
  * <p>A node cannot detect such a loss by itself. After a repair, {@link RecoveredState#votingFrom} contains it. Otherwise a leader or

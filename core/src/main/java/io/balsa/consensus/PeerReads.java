@@ -71,7 +71,7 @@ final class PeerReads {
     /**
      * Answers the reads that were confirmed, by a quorum or by all other voters.
      *
-     * <p>A removed member gets no answer. It receives no more entries, so its reads would wait for them, and each answer would make it believe
+     * <p>A removed member gets no answer. It receives no more entries, so its reads would wait for them. Each answer would also make it believe
      * that it still has a leader.
      */
     boolean drain(

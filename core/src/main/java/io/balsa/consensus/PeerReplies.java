@@ -10,7 +10,9 @@ package io.balsa.consensus;
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class PeerReplies {
-    /** Hint in a rejection of index 0: a long message is arriving, and the node expects to store it. Older leaders ignore the hint. */
+    /**
+     * The hint that is sent with a rejection of index 0: a long message is arriving, and the node expects to store it. Older leaders ignore the hint.
+     */
     static final long RECEIVING_HINT = 1;
 
     private static final Slot[] NONE = {};

@@ -102,8 +102,8 @@ final class RaftState {
     }
 
     /**
-     * Returns the last index of the snapshot that this node is receiving, 0 for none. Until it has arrived, the node may ignore other
-     * messages.
+     * Returns the last index of the snapshot that this node is receiving, 0 for none. Until the snapshot has arrived, the node may ignore
+     * other messages.
      */
     long pendingSnapshotIndex() {
         return pendingSnapshotIndex;

@@ -8,7 +8,7 @@ package io.balsa.consensus;
  * over all terms.
  *
  * <p>The time of a round is that of the last {@link #onClock} before it. It may be too early but never too late, so a lease that starts at
- * this time ends too early at worst (dissertation, 6.4.1).
+ * this time never ends too late (dissertation, 6.4.1).
  *
  * <p>Threading: the owner of the {@link Raft}.
  */

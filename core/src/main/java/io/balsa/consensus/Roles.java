@@ -13,7 +13,7 @@ import io.balsa.consensus.quorum.VoteResult;
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class Roles {
-    /** A tick that is so early that no lease from then can be valid. */
+    /** A tick so far in the past that any lease from that time has ended. */
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     /** The longest sync that a node expects of other voters, in election timeouts. A disk that hung once must not delay elections for long. */
@@ -176,7 +176,7 @@ final class Roles {
 
     /**
      * Returns whether the vote of this node may still decide an election, because other voters may be waiting for their disks. A later term
-     * would cancel the vote, and would start with syncs that are not faster.
+     * would cancel the vote, and its syncs would be just as slow.
      */
     private boolean mayVoteDecide() {
         return isVoteUnderWay()
@@ -329,8 +329,8 @@ final class Roles {
      * before it, so it commits them (paper, 5.3).
      *
      * <p>Without this, a group could be blocked. A leader that removes itself steps down after it has applied its removal. The last other
-     * node may not know yet that the removal is committed. It then needs the vote of the removed node, which never votes for it if its own
-     * log is longer.
+     * node may not know yet that the removal is committed. It then needs the vote of the removed node. The removed node refuses this vote if
+     * its own log is longer.
      *
      * <p>Messages of a later term are ignored here. The entry may have been committed in that later term. But this node could still accept
      * a leader of an earlier term, whose log has another entry at the same index.

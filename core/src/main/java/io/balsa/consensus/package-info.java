@@ -17,7 +17,7 @@
  * <p>This package knows only the indexes and terms of entries ({@link io.balsa.consensus.TermTable}), not their payloads.
  *
  * <p>Reading order: {@code Raft} (inputs and outputs), {@code Roles} (the changes between roles), {@code RaftState} (the state of all
- * roles), and then the work of each role: {@code Voter}, {@code Follower}, {@code Candidate}, and {@code Leader} with {@code Replication}
+ * roles). Then read the work of each role: {@code Voter}, {@code Follower}, {@code Candidate}, and {@code Leader} with {@code Replication}
  * and {@code LeaderReads}. After that {@code LostEntries}, {@code Persistence}, {@code ReadIndexQueue}, {@code UnappliedMemberships},
  * {@code EntriesToApply} and {@code PeerReplies}, which each explain one idea, and the packages {@code quorum}, {@code membership} and
  * {@code progress}.

@@ -35,7 +35,7 @@ public interface DiskFile extends AutoCloseable {
 
     /**
      * Writes zeroes and allocates disk space for them. On most file systems, later writes to these bytes then cannot fail because of a full
-     * disk, and they do not change the metadata of the file.
+     * disk. They also do not change the metadata of the file.
      *
      * @param position offset of the first byte, at least 0
      * @param length number of bytes, at least 0

@@ -34,7 +34,7 @@ public final class FileDisk implements Disk {
      */
     static final long PIECE_LENGTH = 8L << 20;
 
-    /** File systems that write all bytes to a new place, also when a file is overwritten. So overwriting needs free space. */
+    /** File systems that write all bytes to a new place, even when a file is overwritten. So overwriting needs free space. */
     private static final Set<String> COPYING_FILE_SYSTEMS = Set.of("btrfs", "zfs", "bcachefs");
 
     /**

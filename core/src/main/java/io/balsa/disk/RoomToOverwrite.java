@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
  * The free space that a file system needs to overwrite existing bytes, because it writes all bytes to a new place. Without it, the next
  * write to the log or of a vote would fail, and that would stop the node. So new files must leave some of it.
  *
- * <p>On other file systems, there is always enough. But also there, new files may have to leave space for other files.
+ * <p>On other file systems, there is always enough. But even there, new files may have to leave space for other files.
  *
  * <p>Threading: one owner.
  */

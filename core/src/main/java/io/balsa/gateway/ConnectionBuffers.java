@@ -32,7 +32,7 @@ final class ConnectionBuffers {
     private long trimmedNs;
     private boolean hasTrimmed;
     /**
-     * Whether an allocation has failed. No other one is tried before the next trim, because each attempt makes the JVM run a garbage
+     * Whether an allocation has failed. No further allocation is tried before the next trim, because each attempt makes the JVM run a garbage
      * collection that takes half a second.
      */
     private boolean ranOut;

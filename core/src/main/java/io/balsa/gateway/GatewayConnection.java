@@ -365,14 +365,14 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return leadershipVersion;
     }
 
-    /** Returns for how long the client has had time to read the last messages, in nanoseconds; 0 before the last one was sent. */
+    /** Returns how long the last messages have been waiting for the client, in nanoseconds; 0 before the last one was sent. */
     long endingForNs(final long nowNs) {
         return state == State.ENDING ? nowNs - endingSinceNs : 0;
     }
 
     /**
-     * Returns the start of the current timeout. It starts again while the client reads the last messages: long answers may need more time on
-     * their way, and a client without the whole answer would request it again, forever.
+     * Returns the start of the current timeout. It starts again while the client reads the last messages. Long answers may need more time in
+     * the network, and a client without the whole answer would request it again, forever.
      */
     long waitingSinceNs(final long nowNs) {
         if (readsLastMessages) {

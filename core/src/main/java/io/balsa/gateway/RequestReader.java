@@ -74,7 +74,7 @@ final class RequestReader implements GatewayConnection.Events {
 
     /**
      * Retries the frames that did not fit on the ingress ring. Starts with the connection that was the first to find no room in the previous call.
-     * So the connections take turns. If one had to wait for long, its client would take this node for dead, and send everything again.
+     * So the connections take turns. If a connection waited too long, its client would consider this node dead and send everything again.
      *
      * @return number of frames handled
      */

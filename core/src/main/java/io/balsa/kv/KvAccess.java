@@ -49,7 +49,7 @@ final class KvAccess {
      * Unwraps the current request if it contains a token, and decides whether it may be executed.
      *
      * @param certified the user in the client's certificate, who counts if there is no token; may be empty
-     * @param version of commands in force
+     * @param version the active command version
      * @return {@link KvStatus#OK} or the reason why not
      */
     KvStatus admit(final String certified, final int version, final long nowMs, final boolean isQuery) {

@@ -43,7 +43,7 @@ final class KvChangeFeed {
         response.length(used);
     }
 
-    /** Adds whole revisions until one does not fit. If already the first one does not fit, a part of it remains. */
+    /** Adds whole revisions until one does not fit. If even the first change does not fit, a part of it is kept. */
     private void collect(final KvItem request) {
         final long firstRevision = request.number();
         long revision = firstRevision;

@@ -6,12 +6,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads changes in whole revisions and with whole values, also if one of them needs several responses.
+ * Reads changes in whole revisions and with whole values, even if one of them needs several responses.
  *
  * <p>Threading: one thread.
  */
 final class KvChangeReader {
-    /** The previous records of one transaction may use this part of the heap. A delete can have more of them than fit into all of it. */
+    /**
+     * The previous records of one transaction may use this fraction of the heap. The previous records of a delete can be larger than the whole heap.
+     */
     private static final int HEAP_SHARE = 16;
 
     private final UnaryOperator<byte[]> queries;

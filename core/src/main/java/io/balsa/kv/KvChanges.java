@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A part of the changes since some revision.
  *
  * <p>It ends with a whole revision, unless the changes of a single one need several responses. {@link #next} returns the request for the
- * following part, also if there are no changes yet.
+ * following part, even if there are no changes yet.
  *
  * <pre>
  *   0                16               24               32

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * What clients share that were created from each other: the connection, and the threads that watch for changes.
+ * The connection and the watch threads, which a client shares with the clients derived from it.
  *
  * <p>Threading: any thread.
  */

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Creates, renews and ends leases. The timer with the id of a lease expires when the lease ends.
  *
  * <p>The time of leases stands still while the cluster has no leader, because no client can renew them then. To notice this, a timer expires each
- * second while there are leases. If it is late, the cluster has lost this time, and all leases get it back. The same happens if the clock of a new
- * leader is ahead of the previous one.
+ * second while there are leases. If it is late, the cluster has lost this time, and all leases are extended by it. The same happens if the
+ * clock of a new leader is ahead of the previous one.
  *
  * <p>Only the sum of the lost time changes at that moment, because there may be very many leases. When the timer of a lease expires, the lease gets
  * the time that was lost since its last renewal.
@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the state machine's thread.
  */
 final class KvLeases {
-    /** The time of a command can be this much too early, so leases end that much later. */
+    /** The time of a command can be too early by this amount, so leases end later by the same amount. */
     static final int TIME_STEP_MS = 100;
 
     /** Id of the timer that expires each second. No lease has this id. */
     private static final long PULSE = 0;
 
     private static final long PULSE_MS = 1000;
-    /** If the pulse is at least this late, the leases get the time back. */
+    /** If the pulse is at least this late, the leases are extended by the delay. */
     private static final long LATE_MS = 500;
     /**
      * Maximum number of keys that are deleted at once when a lease ends. The others follow in the next milliseconds. In between, the node answers

@@ -113,7 +113,7 @@ public final class KvLock implements AutoCloseable {
         return KvCompare.number(key, KvCompare.Property.CREATE_REVISION, KvCompare.Relation.EQUAL, token);
     }
 
-    /** Returns whether the lock is lost for certain. If this is false, it may still be lost without this client knowing it. */
+    /** Returns whether the lock is lost for certain. If this is false, the lock may still be lost, and the client has not noticed it yet. */
     public boolean isLost() {
         return renewal.isLost();
     }

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all records of a {@link KvRead}, also if they need several responses. All parts are read at the same revision, so the result shows one
+ * Reads all records of a {@link KvRead}, even if they need several responses. All parts are read at the same revision, so the result shows one
  * moment.
  *
  * <p>This class only creates the queries. The caller sends them, and may block or not: it passes the response of each {@link #nextQuery} to
@@ -127,8 +127,8 @@ public final class KvPagedRead {
     }
 
     /**
-     * Adds the next bytes of the last value. The value stays cut if the transaction that has set it has also replaced it, because no revision has
-     * this value.
+     * Adds the next bytes of the last value. The value stays truncated if one transaction has both set and replaced it, because no revision
+     * has this value.
      */
     private void addToValue(final List<KvRecord> same) {
         final int last = records.size() - 1;

@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Finds out which keys a request reads and writes, and whether a user may do this.
  *
- * <p>A transaction needs the rights for all its operations, also for those that its conditions exclude. Otherwise, a user could learn about
+ * <p>A transaction needs the rights for all its operations, even for those that its conditions exclude. Otherwise, a user could learn about
  * keys from the refusal.
  *
  * <p>Threading: the state machine's thread.

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Threading: any thread. A thread of its own renews the lease.
  */
 public final class KvRenewal implements AutoCloseable {
-    /** The lease is renewed after this part of its time, so two renewals may fail. */
+    /** The lease is renewed after this fraction of its time to live, so two renewals may fail. */
     private static final int SHARE = 3;
 
     private final KvClient client;

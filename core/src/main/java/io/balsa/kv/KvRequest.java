@@ -31,7 +31,7 @@ final class KvRequest {
     /**
      * Wraps and validates a request.
      *
-     * @param version of commands in force; an operation of a later one is unknown, as it was to the releases before it
+     * @param version the active command version; an operation of a later version is unknown, as in older releases
      * @return {@link KvStatus#OK}, or the reason why the request is invalid; the accessors are then undefined
      */
     KvStatus wrap(final DirectBuffer source, final int offset, final int length, final int version) {

@@ -59,7 +59,7 @@ public final class KvRequestLayout {
     public static final int HEADER_LENGTH = 16;
     /** Maximum length of a key in bytes. */
     public static final int MAX_KEY_LENGTH = 4096;
-    /** Maximum length of a value in bytes, also after appends. */
+    /** Maximum length of a value in bytes, even after appends. */
     public static final int MAX_VALUE_LENGTH = 16 * 1024 * 1024;
 
     /** Sets a value, whether the key exists or not. */

@@ -5,7 +5,7 @@ import io.balsa.kv.store.RevisionStore;
 import io.balsa.statemachine.ResponseWriter;
 
 /**
- * Reads the records and the changes of the store at any revision that is kept, and decides which ones are.
+ * Reads the records and the changes of the store at any kept revision, and decides which revisions are kept.
  *
  * <p>Threading: the state machine's thread. Ownership: buffers are borrowed for the call.
  */

@@ -99,8 +99,8 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
     }
 
     /**
-     * Returns up to which key a user may read or write all keys from a given one on: empty if there is no upper bound, null if the user may not even
-     * do this with the given key.
+     * Returns the end of the range that starts at a given key and that a user may read or write. The result is empty if there is no upper
+     * bound, and null if the given key is not permitted.
      */
     byte @Nullable [] allowedTo(final String userName, final byte[] key, final boolean isWrite) {
         final User user = users.get(userName);

@@ -69,7 +69,10 @@ public final class KvUsers {
         }
     }
 
-    /** The store accepts new rights only instead of those that the client has read. So two clients cannot each delete one of the last two users. */
+    /**
+     * The store accepts new rights only if the current ones are still those that the client has read. So two clients cannot each delete one
+     * of the last two users.
+     */
     private static KvRights checked(final KvRights rights) {
         if (rights.isEnabled()
                 && rights.users().entrySet().stream()

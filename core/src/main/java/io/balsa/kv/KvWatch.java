@@ -15,7 +15,7 @@ public final class KvWatch implements AutoCloseable {
     private volatile boolean isClosed;
     /** First revision that the watcher has not received yet. */
     private volatile long nextRevision;
-    /** The watches with the same range, if this one receives new changes together with all others. Owned by the hub. */
+    /** The watches with the same range, while this watch is up to date and shares the query for new changes. Owned by the hub. */
     volatile @Nullable KvWatchGroup group;
 
     /** Whether the watcher has refused changes and not asked for them again. Owned by the hub. */
@@ -34,7 +34,7 @@ public final class KvWatch implements AutoCloseable {
         this.watcher = watcher;
     }
 
-    /** Returns a revision up to which the watcher has received all changes, also while nothing changes in its range. */
+    /** Returns a revision up to which the watcher has received all changes, even while nothing changes in its range. */
     public long revision() {
         // Read this first: a watch leaves its group before the revision of the hub grows without it.
         final long common = hub.revision();

@@ -43,7 +43,7 @@ public final class KvWatchHub implements AutoCloseable {
     /** First revision that is not handed out to the watchers that are up to date. */
     private volatile long nextRevision;
 
-    /** Set before the hub reads changes, so it misses none that {@link #wake} did not tell it about. */
+    /** Set before the hub reads changes, so each later change causes a wake-up. */
     private volatile boolean hasWatches;
 
     private volatile boolean isClosed;

@@ -58,8 +58,8 @@ public record MemberAddress(String host, int port) {
     }
 
     /**
-     * Returns the same address with another spelling of the host name. Name servers do not distinguish upper and lower case (RFC 4343), but the
-     * memory of Java for addresses does.
+     * Returns the same address with another spelling of the host name. Name servers do not distinguish upper and lower case (RFC 4343), but
+     * Java's address cache does.
      *
      * @param number its lowest bit decides whether the first letter is in upper case, the next bit decides about the second letter, and so on
      */

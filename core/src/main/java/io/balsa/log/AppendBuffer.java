@@ -17,8 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   memory            0 ....................................................... capacity
  * </pre>
  *
- * <p>The appender only copies frames into this memory and does not touch the file, so it never waits for the file system. A sync, a cursor,
- * or the appender itself if the memory is full writes all waiting frames with one call.
+ * <p>The appender only copies frames into this memory and does not touch the file, so it never waits for the file system. A sync or a cursor
+ * writes all waiting frames with one call. If the memory is full, the appender itself does so.
  *
  * <p>Threading: one thread, the appender, calls {@link #claim}, {@link #publish}, {@link #moveTo}, {@link #truncate} and {@link #restart}.
  * Any thread calls {@link #write}. This guarantees:

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads applied entries from the files of an open log, for a thread that the log must never wait for.
+ * Reads applied entries from the files of an open log, for a thread that must never delay the log.
  *
  * <p>Unlike a {@link LogCursor}, it pins no segment, and has a file open only during a call. So the log can reuse its files, be replaced or be
  * closed at any time, and an error here does not stop it.

@@ -23,8 +23,8 @@ public final class EntryRun {
     private long lastTerm;
 
     /**
-     * @param previousTerm term of the entry before the first one. If damage hides it, the term of the first one: an entry of this term at the
-     *     previous index comes from the same leader, and so is the right one
+     * @param previousTerm term of the entry before the first one. If damage hides it, this is the term of the first entry. An entry of this
+     *     term at the previous index comes from the same leader, so it matches
      */
     EntryRun(final Path file, final long previousTerm) {
         this.file = file;

@@ -28,7 +28,7 @@ final class IndexMark {
     static final IndexMark CATCH_UP = new IndexMark("catch-up");
     /**
      * Index of the last membership change that took effect, and is therefore committed. Without this mark, a restarted node could ask the
-     * previous members for votes, and those may be gone for good.
+     * previous members for votes, and those may be permanently lost.
      */
     static final IndexMark MEMBERSHIP = new IndexMark("membership");
 

@@ -385,9 +385,9 @@ public final class LogInspector {
     }
 
     /**
-     * Lets the log begin with a segment that does not continue those before it, if the newest snapshot contains all entries up to there. Those
-     * segments belong to a log that a snapshot has replaced, or their files were being prepared for reuse, or damage made a gap that does not
-     * matter. Without a manifest, the log begins with the first segment that has a header if there is no such segment.
+     * Lets the log begin with a segment that does not continue those before it, if the newest snapshot contains all entries up to there. The
+     * earlier segments may belong to a log that a snapshot has replaced. Or their files were being prepared for reuse, or damage made a
+     * harmless gap. If there is no such segment and no manifest, the log begins with the first segment that has a header.
      */
     private void findBegin(final SegmentHeader header, final NewestSnapshot newest) {
         final long previousIndex = header.firstIndex() - 1;

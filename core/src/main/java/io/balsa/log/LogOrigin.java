@@ -12,7 +12,7 @@ import org.agrona.MutableDirectBuffer;
  * Keeps the {@link Origin} of this node's log. It is found in the log, and stored in a separate file once it is committed.
  *
  * <p>A leader whose log has no origin writes one into the first entry of its term. Until that entry is committed, another leader may
- * replace it, and the origin with it. After that, every log of the cluster has this origin for good.
+ * replace it, and the origin with it. After that, every log of the cluster has this origin permanently.
  *
  * <p>If nothing is synced ({@link SyncPolicy#NEVER}), a power cut can remove the entry from all logs. A leader that knows the origin then
  * writes it again. Otherwise, new members would not find it.
@@ -28,8 +28,7 @@ public final class LogOrigin {
     private Origin origin;
     private boolean isCommitted;
     /**
-     * The origin in the separate file. While the log's own origin is not committed, this is the origin of a log that a snapshot is to
-     * replace it with.
+     * The origin in the separate file. While the log's own origin is not committed, this is the origin of the snapshot that will replace the log.
      */
     private Origin noted;
 

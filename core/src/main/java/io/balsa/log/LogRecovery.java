@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A <em>torn tail</em>: bytes that were being written when the node stopped, and were never acknowledged. They can only be at the end
  *       of the last segment ({@link AppendBuffer} explains why) and after the last durable entry in the {@link LogManifest}. {@link TornTail}
- *       describes how they look. They are durably set to zero before new entries are appended, so that no later recovery takes an old byte
+ *       describes how they look. They are durably set to zero before new entries are appended, so that no later recovery mistakes old bytes
  *       for a new entry.
  *   <li>Damage: everything else, such as an invalid acknowledged entry, a missing segment or a segment of another node. A cut there would
  *       silently remove acknowledged entries. So nothing is changed, and the node does not start.

@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Write the mark, unless no entry is lost.
- *   <li>Copy the damaged segments to {@code log/damaged-n}. Move the segments that the log loses there, too, from the last to the first.
+ *   <li>Copy the damaged segments to {@code log/damaged-n}. Also move the segments that the log loses to that place, from the last to the first.
  *   <li>Replace each damaged segment with a new file that has the remaining entries, or is empty. Then update the manifest.
  * </ol>
  *
- * <p>Damaged files are never written to. If the disk cannot read a page, the page stays unreadable until all of it is written, which does
- * not happen for some pages of a segment.
+ * <p>Damaged files are never written to. If the disk cannot read a page, the page stays unreadable until all of it is written. Some pages of
+ * a segment are never written completely.
  *
  * <p>After a crash, the log is still damaged, and the repair must run again. The mark never decreases, and moved files stay where they are.
  *

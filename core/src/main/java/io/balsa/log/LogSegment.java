@@ -67,7 +67,7 @@ final class LogSegment {
         return open.isPinned(file);
     }
 
-    /** Releases the memory and the file for good as soon as the segment is not pinned. */
+    /** Permanently releases the memory and the file as soon as the segment is not pinned. */
     void discard() {
         open.discard(file);
     }

@@ -27,8 +27,8 @@ public record NewestSnapshot(long index, long term) {
     }
 
     /**
-     * Makes a log continue from the snapshot. A log that does not contain the snapshot's last entry is replaced with an empty one: the snapshot
-     * was received from another node, and the node stopped before it replaced the log.
+     * Makes a log continue from the snapshot. A log that does not contain the snapshot's last entry is replaced with an empty one. In this
+     * case, the snapshot was received from another node, and the node stopped before it replaced the log.
      *
      * @param log just opened
      * @param dataDirectory for the message

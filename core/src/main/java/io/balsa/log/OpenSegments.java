@@ -84,7 +84,7 @@ final class OpenSegments {
         return file.isPinned();
     }
 
-    /** Closes a file for good, now or as soon as the last pin is released. */
+    /** Permanently closes a file, now or as soon as the last pin is released. */
     synchronized void discard(final SegmentFile file) {
         if (file.discarded()) {
             close(file);

@@ -17,14 +17,13 @@ import org.jspecify.annotations.Nullable;
  * deleted. After a crash in between, recovery recognizes the files as leftovers. The deletions are not synced. If a power cut brings a file
  * back, it is again recognized as a leftover, because no later segment gets its number.
  *
- * <p>At most as many files are kept as the log itself has. So a log that is regularly compacted to the same size reuses all of them, and
- * the disk never holds more than just before a compaction. The files that wait use little of the free space, because the next snapshot needs it,
- * too.
+ * <p>At most as many files are kept as the log itself has. So a log that is regularly compacted to the same size reuses all of them. The
+ * disk use is highest directly before a compaction. The files that wait use little of the free space, because the next snapshot needs it, too.
  *
  * <p>Threading: the appender adds segments, the {@link SegmentAgent} does the steps, and either of them takes segments, one at a time.
  */
 final class RetiredSegments {
-    /** The files that wait may be as large as this part 1/n of the free space. One file may always wait. */
+    /** The waiting files may use the free space divided by this number. One file may always wait. */
     private static final int FREE_PART = 4;
 
     private final Disk disk;
@@ -89,7 +88,7 @@ final class RetiredSegments {
 
     /**
      * Returns whether the file should be kept. Only segments below the log are reused. After a reset, new entries can have the same indexes
-     * as removed ones, and an old entry could be taken for a new one.
+     * as removed ones, and an old entry could be mistaken for a new one.
      */
     private boolean isWanted(final LogSegment segment) {
         return segment.lastIndex() <= manifest.baseIndex()

@@ -142,7 +142,7 @@ final class SegmentAllocator {
 
     /**
      * Does one step to prepare the spare, if necessary. But if the file system has too little space to overwrite files, first deletes those
-     * that wait to be reused: without this space, the log accepts no entries. It does the same for a snapshot that needs their space.
+     * that wait to be reused. Without this space, the log accepts no entries. It does the same for a snapshot that needs their space.
      *
      * @param usedBytes used bytes of the active segment
      * @return whether a step was done

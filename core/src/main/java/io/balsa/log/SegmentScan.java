@@ -5,8 +5,8 @@ import io.balsa.codec.FrameChecksum;
 import org.agrona.DirectBuffer;
 
 /**
- * Iterates over the entries of one segment. For each one, it verifies that the frame is complete, that the checksum matches, that the index
- * is one above the last, and that the term is not lower.
+ * Iterates over the entries of one segment. For each one, it verifies that the frame is complete and that the checksum matches. The index
+ * must be one above the last, and the term must not be lower.
  *
  * <p>At the end of the entries, all sectors that were never written are set to zero.
  *

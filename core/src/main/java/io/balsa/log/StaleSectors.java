@@ -18,7 +18,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>A new file contains only zeroes, which shows recovery that a sector was never written. In a reused file, such a sector still has its
  * old content: it is stale. So this class stores a checksum of each old sector in the same file. Readers of the segment treat a sector as
- * zero if it still matches its checksum; see {@link SegmentImage}. This costs one read of the file, and one written byte for each 128.
+ * zero if it still matches its checksum; see {@link SegmentImage}. This costs one read of the file, and one written byte for each 128 bytes
+ * of the file.
  *
  * <pre>
  *   0               4096                                    capacity               length of the file

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
 /**
- * Distinguishes the bytes that a power cut leaves of an unfinished write from damage.
+ * Distinguishes damage from a write that a power cut has interrupted.
  *
  * <p>Before the write, the file contained zeroes, or {@link SegmentImage} makes it look so. After a torn write, some pieces are there, in
  * any order, and the others are zero. So if an incomplete entry has a zero piece, it is torn. Complete entries after it prove nothing,
@@ -18,8 +18,8 @@ import org.agrona.DirectBuffer;
  * while the disk reads it from memory. So a sector can contain only part of the next entries, in units of a cache line.
  *
  * <p>This applies only to entries that are not yet durable according to the {@link LogManifest}. One case stays ambiguous: an entry that was
- * acknowledged after the manifest was last synced, less than a second before the power cut. If such an entry is damaged, it counts as torn in
- * three cases: it is the last one, a piece of it is zero, or one of its sectors equals the old content of a reused file.
+ * acknowledged after the manifest was last synced, less than a second before the power cut. If such an entry is damaged, it counts as torn
+ * in three cases. It is the last one, or a piece of it is zero, or one of its sectors equals the old content of a reused file.
  */
 final class TornTail {
     /** Result of {@link #wholeEntryBehind} if there is no such entry. */

@@ -25,8 +25,8 @@
  *
  * <p>A new file is expensive, because it must first be filled with zeroes. These zeroes show recovery which sectors were never written. So
  * the log reuses old files as they are, and instead stores checksums of their old sectors ({@link io.balsa.log.StaleSectors}), one byte for
- * each 128. {@link io.balsa.log.SegmentImage} then returns those sectors as zeroes. An old entry cannot be taken for a new one, because its
- * index is lower than all new ones. Other readers stop at the end of the written entries.
+ * each 128 bytes. {@link io.balsa.log.SegmentImage} then returns those sectors as zeroes. An old entry cannot be mistaken for a new one,
+ * because its index is lower than all new ones. Other readers stop at the end of the written entries.
  *
  * <p>Segments have the configured size. One is longer if a single message or entry needs that, because other nodes may have other settings.
  * If the next segment cannot be created, for example because the disk is full, the log tries again later. It rejects entries only when the
@@ -90,7 +90,7 @@
  *       torn if it is the last one or has a piece of zeroes. In a reused file, it also counts as torn if one of its sectors equals the old
  *       content. The node reports what it removed ({@link io.balsa.log.CutTail}).
  *   <li>A payload may itself contain a valid log entry. If an old one has exactly the next index and term, and is exactly at the place of a
- *       torn write, recovery takes it for the next entry. This can only affect applications that store entries of such a log as commands.
+ *       torn write, recovery mistakes it for the next entry. This can only affect applications that store entries of such a log as commands.
  *   <li>If a disk confirms a sync but loses the data, recovery notices it only if the manifest survived.
  * </ul>
  *

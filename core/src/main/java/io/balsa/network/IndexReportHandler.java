@@ -15,7 +15,7 @@ public interface IndexReportHandler {
      *
      * @param heldIndex up to this index, the peer has the log on disk and knows that it is committed
      * @param rememberedIndex the highest {@code heldIndex} that the peer has ever received from this node, 0 for none
-     * @param commandVersion the newest version of commands that the peer takes part in
+     * @param commandVersion the newest command version that the peer accepts
      */
     void onIndexReport(int from, long heldIndex, long rememberedIndex, int commandVersion);
 }

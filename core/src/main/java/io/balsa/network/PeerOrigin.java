@@ -108,8 +108,8 @@ final class PeerOrigin {
     }
 
     /**
-     * Returns whether the node without an origin may have removed the entry with the other's origin from its log before it knew about
-     * origins.
+     * Returns whether the node without an origin may once have had the other node's origin. An older release may have removed that entry
+     * from its log.
      */
     private boolean isUnseen() {
         return own.get().isKnown()

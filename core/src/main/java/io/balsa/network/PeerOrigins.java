@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If two logs have different origins, all their entries differ from the first of the two origins on. So if an entry there has the same
  * index and term in both logs, the logs are foreign as well.
  *
- * <p>Two cases are treated as equal, because nothing is known: a peer whose protocol version has no origins, and entries that were removed
+ * <p>Two cases are treated as equal, because nothing is known. These are a peer whose protocol version has no origins, and entries that were removed
  * before the node knew about origins.
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only if an origin changes, or a peer connects for the first time.

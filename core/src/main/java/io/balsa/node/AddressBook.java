@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Each node decides its own address. It announces the address with a generation, and the highest generation is valid. So all members
  * that have exchanged their announcements know the same addresses, whatever the order of the messages was.
  *
- * <p>A node that has joined may lack a member in its settings that announces nothing. So members also pass on the addresses in their settings,
- * with the generation {@link Announcement#FROM_SETTINGS}. These never replace the settings of the receiver.
+ * <p>The settings of a node that has joined may lack a member, and this member may announce nothing. So members also pass on the addresses
+ * in their settings, with the generation {@link Announcement#FROM_SETTINGS}. These never replace the settings of the receiver.
  *
  * <p>Announcements are not in the log. The log needs a majority, and a majority that has moved can only meet after it knows the new
- * addresses. A wrong address is no danger for the data, because both sides of a connection check each other's ids.
+ * addresses. A wrong address does not endanger the data, because both sides of a connection check each other's ids.
  *
  * <p>Threading: one thread.
  */

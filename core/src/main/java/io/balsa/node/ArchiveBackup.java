@@ -37,7 +37,7 @@ import org.agrona.collections.MutableReference;
  */
 public final class ArchiveBackup {
     private static final long NO_LIMIT = Long.MAX_VALUE;
-    /** A time is rejected if it is unknown whether the writes of a longer period came before it. */
+    /** A requested time is rejected if the archive knows the times of its writes less exactly than this. */
     private static final long MOST_DOUBT_MS = 5_000;
 
     private final Disk disk;

@@ -70,8 +70,8 @@ final class BufferSizes {
     }
 
     /**
-     * A buffer of a connection always has space for the largest message of a client, or for a client. A smaller size that is set has no effect,
-     * because these messages can become longer with a release.
+     * A buffer of a connection always has space for the largest message from or to a client. A smaller setting is ignored, because
+     * a new release may make these messages longer.
      */
     private void connections() {
         final int messageBytes = ClientFrame.largestLength(

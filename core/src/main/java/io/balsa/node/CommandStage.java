@@ -9,7 +9,7 @@ import io.balsa.codec.sbe.storage.StageSampleEncoder;
 public enum CommandStage {
     /** Steps 1 and 2: the duty cycle has read the sockets, and the request is in the ingress ring. */
     RECEIVED(StageSampleEncoder.receivedNsEncodingOffset()),
-    /** Steps 3 to 5: the requests of this cycle were taken from the ring, and their bytes are in the segment. */
+    /** Steps 3 to 5: the requests of this cycle were taken from the ring, and their bytes are in the append buffer. */
     APPENDED(StageSampleEncoder.appendedNsEncodingOffset()),
     /** Step 6b: the transport has accepted the entry for the first other member. A group of one never reaches this stage. */
     SENT(StageSampleEncoder.sentNsEncodingOffset()),

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsensusAgent implements Agent {
     /**
-     * Entries, queries, local queries and events have a time limit each. The last ones in a batch may take as long as all others, because the
-     * clock is not read after each.
+     * Entries, queries, local queries and events have a time limit each. A batch may take twice its limit, because the clock is not read
+     * after each item.
      */
     private static final int LIMITS_PER_CYCLE = 8;
 
@@ -102,7 +102,9 @@ final class ConsensusAgent implements Agent {
         return leadership;
     }
 
-    /** Stops this agent because another agent of the node has failed, so that it gives no more promises. Any thread may call this. */
+    /**
+     * Stops this agent because another agent of the node has failed, so that it sends no more votes or acknowledgements. Any thread may call this.
+     */
     void stop(final Throwable reason) {
         stopReason = reason;
     }

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * see {@link PeerIndexes}. The node knows the later members from its settings, or because they introduce themselves.
  *
  * <p>The delay is limited, because the other nodes of a new cluster may start later. But if a connected member has a log, the node never starts
- * the first election: it has lost its disk or comes late, and waits for the leader of that log. It still votes.
+ * the first election. It has lost its disk or has started late, and waits for the leader of that log. It still votes.
  *
  * <p>Threading: the consensus duty cycle.
  */

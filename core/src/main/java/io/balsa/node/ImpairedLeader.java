@@ -4,15 +4,15 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 
 /**
- * Asks another node to become leader if this one is a poor leader. This is the case if a full disk makes it reject writes, or if it cannot
- * answer clients because it is loading a received snapshot.
+ * Asks another node to become leader if this one cannot serve its clients well. This is the case if a full disk makes it reject writes, or
+ * if it cannot answer clients because it is loading a received snapshot.
  *
  * <p>The leader does not know which other node is better. So it asks the next voter in turn, which becomes leader after it has all entries.
- * If the disk is full and the leadership returns to this node, it keeps it for some minutes. So if all disks are full, there are only few
- * elections, and when other nodes have space again, one of them becomes leader.
+ * If the disk is full and the leadership returns to this node, the node stays leader for some minutes. So if all disks are full, there are
+ * only a few elections. When other nodes have space again, one of them becomes leader.
  *
- * <p>The preferred leader gets the leadership back even if only its disk is full, see {@link PreferredLeader}. So it keeps it only briefly at
- * first, and longer each time.
+ * <p>The preferred leader gets the leadership back even if only its disk is full, see {@link PreferredLeader}. So it stays leader only
+ * briefly at first, and longer each time.
  *
  * <p>Threading: the consensus duty cycle.
  */

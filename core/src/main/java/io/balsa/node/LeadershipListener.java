@@ -16,7 +16,7 @@ package io.balsa.node;
  * <ul>
  * <li>The process may be paused, by a garbage collection or because the machine sleeps. Another node then becomes leader, and threads of
  * this process continue for a short time when it wakes up. The same happens if a method of the state machine or of a listener takes longer
- * than about an election timeout, if the node has to wait for its disk that long, or if the speeds of two clocks differ by more than 1 %.
+ * than about an election timeout. It also happens if the node waits that long for its disk, or if the speeds of two clocks differ by more than 1 %.
  * <li>Messages to other systems that were sent before {@link #onFollowing} may arrive later.
  * <li>The guarantees need the same {@link NodeSetting#TICK_MS} and {@link NodeSetting#ELECTION_TICKS} on all members. Otherwise another leader
  * may be elected too early.

@@ -47,7 +47,7 @@ final class LeadershipNotice {
     }
 
     /**
-     * Returns the time in nanoseconds after its last contact with a majority in which a leader can be sure that there is no other leader.
+     * Returns how long a leader can be sure that there is no other leader, in nanoseconds. The time starts at its last contact with a majority.
      */
     static long leaseNs(final NodeConfig config) {
         final long ticks = config.get(NodeSetting.ELECTION_TICKS) - INEXACT_TICKS;

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.function.LongConsumer;
 
 /**
- * Applies all commands that the data directory of a node still has to a state machine, so that a tool can observe their effects. The node may
+ * Replays all commands in the data directory of a node on a state machine, so that a tool can observe their effects. The node may
  * be running. The directory is not changed.
  *
  * <p>Threading: blocks for the disk.

@@ -37,7 +37,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * The file system, the clock and the network of the machine, with one selector for peers and clients. A simulator can replace parts of it.
  */
 class MachineEnvironment implements Environment {
-    /** The part 1/n of the memory outside the heap for the buffers of clients. The rest is for the log and the state machine. */
+    /** The buffers of clients may use the memory outside the heap divided by this number. The rest is for the log and the state machine. */
     private static final int SHARE_FOR_CLIENTS = 4;
 
     /** What Java and the node need besides log segments, in bytes: code, classes, threads, a small heap and buffers. */

@@ -137,8 +137,8 @@ final class MembershipRequests {
     }
 
     /**
-     * Returns the id of a voter that is not available although the voters after a change would have no majority without it, 0 for none. They
-     * could then commit nothing, not even the removal of that node.
+     * Returns the id of an unavailable voter that the majority would need after a change, 0 for none. The cluster could then commit nothing,
+     * not even the removal of that node.
      */
     private int neededId(final MembershipChange wanted, final IntPredicate isAvailable) {
         final Membership now = raft.membership();
@@ -163,7 +163,7 @@ final class MembershipRequests {
         return isSafe ? 0 : missingId;
     }
 
-    /** Returns the id of a voter that the voters after a change would need and that does not have the log up to an index, 0 for none. */
+    /** Returns the id of a voter that lacks entries up to an index, and that the majority would need after a change; 0 for none. */
     private int neededId(final MembershipChange wanted, final long index) {
         return neededId(wanted, memberId -> {
             final int slot = raft.membership().slotOf(memberId);

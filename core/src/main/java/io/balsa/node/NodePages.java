@@ -74,8 +74,8 @@ final class NodePages {
     }
 
     /**
-     * A state that is not older than an election can take counts as up to date (dissertation, 4.2.1). If this node is needed for a majority,
-     * the cluster then waits for it no longer than for a new leader.
+     * A state counts as up to date if its age is at most the duration of an election (dissertation, 4.2.1). So if the majority needs this
+     * node, commits wait no longer than during an election.
      */
     private long longestElectionNs() {
         return 2 * PartSettings.electionTimeoutNs(config);

@@ -147,7 +147,7 @@ final class NodeParts implements AutoCloseable {
     /**
      * Creates the parts of a node from its settings.
      *
-     * @param stateMachine the state machine, which is closed with the node, also if the creation fails
+     * @param stateMachine the state machine, which is closed with the node, even if the creation fails
      */
     static NodeParts open(final Environment environment, final NodeConfig config, final StateMachine stateMachine) {
         return new NodeParts(environment, config, stateMachine);

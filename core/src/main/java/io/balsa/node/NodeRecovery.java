@@ -202,7 +202,7 @@ final class NodeRecovery implements AutoCloseable {
         }
     }
 
-    /** Removes the mark of a loss when the node has all entries again that it may have acknowledged. The node then votes again. */
+    /** Removes the mark of a loss when the node again has all entries that it may have acknowledged. The node then votes again. */
     void noteVoting(final boolean mayVote) {
         if (mustCatchUpTo > 0 && mayVote) {
             directory.caughtUp();

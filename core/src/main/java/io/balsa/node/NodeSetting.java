@@ -47,7 +47,7 @@ public enum NodeSetting {
     MAX_SESSIONS("session.max", 1024, 1, 1 << 20, "client sessions"),
     /** Stored replies that clients have not acknowledged. If they need more memory, the least recently used session is evicted. */
     SESSION_REPLY_BYTES("session.reply.bytes", 256 << 20, 64 << 10, 1L << 40, "bytes of stored replies"),
-    /** Avoids wake-ups but uses a core per thread. If it is at least the length of a tick, threads never sleep. */
+    /** Avoids wake-ups but uses a core per thread. If it is at least the length of a tick, the duty cycle never sleeps. */
     IDLE_SPIN_US("idle.spin.us", 0, 0, 1_000_000, "microseconds without work before a thread sleeps"),
     /** Maximum number of log syncs at the same time, in {@link ThreadingMode#SHARED}. */
     SYNC_THREADS("sync.threads", 1, 1, LogSyncAgent.MOST_THREADS, "threads that sync the log"),
@@ -219,7 +219,7 @@ public enum NodeSetting {
         return value;
     }
 
-    /** Returns whether a letter after a number means a power of 1024 to Balsa, but minutes to most readers. */
+    /** Returns whether a reader would mistake the letter after a number for minutes. For Balsa, it means a power of 1024. */
     private boolean isAmbiguous(final int shift) {
         return shift == 20 && (key.endsWith(".ms") || key.endsWith(".us"));
     }

@@ -13,9 +13,9 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Creates a backup from the data directories of nodes, without a running cluster: the newest state after the loss of a majority, or an earlier
- * state after a mistake. It joins the snapshots and logs of all directories, and applies the result to the state machine. The directories are not
- * changed.
+ * Creates a backup from the data directories of nodes, without a running cluster. It contains the newest state after the loss of a majority,
+ * or an earlier state after a mistake. It joins the snapshots and logs of all directories, and applies the result to the state machine. The
+ * directories are not changed.
  *
  * <p>{@link NodeRestore} then creates the nodes of a new cluster from the backup.
  *
@@ -78,7 +78,7 @@ public final class OfflineBackup {
     }
 
     /**
-     * Passes the entries to the consumer that a state lacks, although they can be read and may have been acknowledged. These are the entries after
+     * Calls the consumer for each entry that a state lacks, if the entry is readable and may have been acknowledged. These are the entries after
      * the requested index or time, and those after a missing part of the log.
      */
     public void forEachLeftOut(final ReplayedState state, final EntryConsumer consumer) {

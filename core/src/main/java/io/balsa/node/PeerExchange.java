@@ -3,8 +3,8 @@ package io.balsa.node;
 import io.balsa.consensus.Raft;
 
 /**
- * What the members tell each other besides the messages of the consensus core: how much of the log each one has had, which log it is,
- * which commands each one can apply, hashes of their states, and their addresses.
+ * What the members tell each other besides the messages of the consensus core. Each member reports how much of the log it has had, and the
+ * origin of its log. It also sends its command version, hashes of its state, and addresses.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -35,8 +35,8 @@ final class PeerExchange {
     }
 
     /**
-     * Removes the mark of a loss as soon as this node may vote. Called before the core sends messages: the leader may learn from them that
-     * this node has all entries, and the cluster may then need its vote, also after a crash.
+     * Removes the mark of a loss as soon as this node may vote. Called before the core sends messages. The leader may learn from them that
+     * this node has all entries. The cluster may then need its vote, even after a crash.
      */
     void noteVoting() {
         recovery.noteVoting(raft.status().mayVote());

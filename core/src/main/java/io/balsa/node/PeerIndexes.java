@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores how much of the log the other members have had, also across restarts. Each member is informed about its own value.
  *
- * <p>If the disk of a node was replaced by an older state or emptied, the node cannot detect this by itself. With its vote, it could elect
- * a leader without entries that it had acknowledged. So other members inform it with the first message on each connection, before they can
- * ask for a vote: {@link Raft#onRecalled}. In the same message, each node reports how much of the log it has. It repeats this once per
- * minimum election timeout if the value has increased.
+ * <p>If the disk of a node was replaced by an older state or emptied, the node cannot detect this by itself. With its vote, it could elect a
+ * leader that lacks entries which the node had acknowledged. So other members inform it with the first message on each connection, before
+ * they can ask for a vote: {@link Raft#onRecalled}. In the same message, each node reports how much of the log it has. It repeats this once
+ * per minimum election timeout if the value has increased.
  *
  * <p>The same message contains the command version that the member can apply, see {@link CommandVersions}. This is not stored, because the
  * member may return to another build.

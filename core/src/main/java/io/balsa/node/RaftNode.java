@@ -100,7 +100,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     /**
      * Reads the data directory, opens the ports and starts the agents.
      *
-     * @param stateMachine empty state machine, because all committed entries are applied to it; the node closes it, also if the start fails
+     * @param stateMachine empty state machine, because all committed entries are applied to it; the node closes it, even if the start fails
      * @throws IllegalArgumentException if another node has the state machine, or had it before
      * @throws RuntimeException if the node cannot start, for example because the directory belongs to another node, is locked or damaged,
      *     or because a port is in use; the message says what to do
@@ -115,7 +115,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     /**
      * Starts a node in a given environment.
      *
-     * @param environment the environment; the node closes it, also if the start fails
+     * @param environment the environment; the node closes it, even if the start fails
      */
     public static RaftNode launch(
             final Environment environment,
@@ -276,9 +276,9 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * needed for a majority has the whole log by then.
      *
      * <p>A new voter is a learner until it has the whole log. The change is rejected if the node is not connected for an election timeout,
-     * or stores nothing for several. The node may then stay a learner.
+     * or stores nothing for several election timeouts. The node may then stay a learner.
      *
-     * <p>The removal of a voter is rejected if the connected ones among the others would not be a majority. A node that lost its disk does
+     * <p>The removal of a voter is rejected if the remaining connected voters would not be a majority. A node that lost its disk does
      * not count until it has the log again. The request waits some seconds for such a node.
      *
      * @return completes on the thread of the duty cycle, with the membership after it has taken effect. If the leader ends a joint
@@ -425,8 +425,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Starts the thread that calls the policy. The policy may end the process, whose shutdown waits until the node is closed, and this waits
-     * for the current thread.
+     * Starts the thread that calls the policy. The policy may end the process. The shutdown then waits until the node is closed, and closing
+     * waits for the current thread.
      */
     private void tellFailureOnAnotherThread() {
         boolean isStarted = false;

@@ -98,7 +98,7 @@ final class RemainingLog {
     }
 
     /**
-     * Passes the entries to the consumer that can be read but not applied, because entries before them are missing. Leaves out those that were
+     * Calls the consumer for each entry that can be read but not applied, because earlier entries are missing. Leaves out those that were
      * certainly never committed: those of an older term than the last entry, and those that contradict the newest snapshot.
      */
     void forEachUnreachable(final EntryConsumer consumer) {

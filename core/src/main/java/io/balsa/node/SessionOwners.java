@@ -43,7 +43,7 @@ final class SessionOwners implements SessionGuard {
         this.versions = versions;
     }
 
-    /** Tells the port who owns a session, and the state machine who uses a connection. */
+    /** Gives the port the owner of each session, and gives the state machine the user of each connection. */
     static void connect(
             final NodeConfig config,
             final NanoClock clock,
@@ -83,8 +83,8 @@ final class SessionOwners implements SessionGuard {
     }
 
     /**
-     * Returns whether an id after the end of the log is a guess. Another user may soon get a session with it. But the id may also come from a
-     * newer leader, and then its session must not end. So it is a guess only if this node stays leader.
+     * Returns whether the client has only guessed a session id that is after the end of the log. Another user may soon get a session with
+     * it. But the id may also come from a newer leader, and then its session must not end. So it is a guess only if this node stays leader.
      */
     private boolean isGuess(final long sessionId) {
         final long nowNs = clock.nanoTime();

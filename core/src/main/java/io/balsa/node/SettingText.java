@@ -30,7 +30,7 @@ final class SettingText {
                 && FOR_A_SHELL.matcher(path).find();
     }
 
-    /** Returns the same path in a form that is not taken for a mistake. */
+    /** Returns the same path in a form that is not rejected as a mistake. */
     private static String asItStands(final String path) {
         return (path.startsWith("/") ? "/." : "./") + path;
     }

@@ -36,7 +36,8 @@ import io.balsa.statemachine.StateMemory;
  * room, the node keeps only the newest snapshot and the entries after it. No step waits for new entries, because there are none.
  *
  * <p>If the disk has no room for a snapshot, the node gives up the same entries, and the files that the log would reuse. Then it tries its own
- * snapshot once more. If a received snapshot did not fit, it takes one of its own, so that more entries can go before the leader's next offer.
+ * snapshot once more. If a received snapshot did not fit, it takes one of its own, so that more entries can be deleted before the leader's
+ * next offer.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -53,7 +54,7 @@ final class SnapshotKeeper {
         REFUSED
     }
 
-    /** Number of ticks between two requests for the snapshot without which this node could not start again. */
+    /** Number of ticks between two requests for a snapshot that this node needs for its next start. */
     private static final int REPLACE_TICKS = 50;
 
     /**

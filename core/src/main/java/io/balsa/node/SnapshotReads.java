@@ -160,7 +160,7 @@ final class SnapshotReads implements Agent {
             return refusal(
                     request, "the snapshot cannot be read: index=" + request.index() + ", reason=" + e.getMessage());
         } catch (final OutOfMemoryError e) {
-            // Java throws this error also if only the limit for direct memory is reached. The heap is then not
+            // Java throws this error even if only the limit for direct memory is reached. The heap is then not
             // affected.
             return refusal(request, "too little direct memory to read a snapshot: bytes=" + pieceBytes);
         }

@@ -214,7 +214,7 @@ final class SnapshotRing {
             offered = Ring.of(fullLength);
             return true;
         } catch (final OutOfMemoryError e) {
-            // Java throws this error also if only the limit for direct memory is reached. The heap is then not
+            // Java throws this error even if only the limit for direct memory is reached. The heap is then not
             // affected.
             isMemoryShort = true;
             return false;

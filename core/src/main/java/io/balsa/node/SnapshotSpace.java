@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>If the log grows faster, or if other programs use the space, the log gets no new file, except its second one.
  * </ul>
  *
- * <p>If the disk has been too small for another snapshot of the same length since the last one, the log may use the whole space. The space of the
+ * <p>The log may use the whole space if a snapshot of the same length has never fitted since the last one. The space of the
  * log entries before the last snapshot counts as free, because the node deletes them if necessary.
  *
  * <p>Threading: the snapshot thread reads the free space, because some file systems are slow to report it. Any thread may call the other
@@ -28,9 +28,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotSpace implements Agent {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    /** On a nearly full disk, the log still grows by this part 1/n of the last snapshot. Otherwise, the node would write snapshots all the time. */
+    /**
+     * On a nearly full disk, the log still grows by the length of the last snapshot divided by this number. Otherwise, the node would write
+     * snapshots all the time.
+     */
     private static final int LEAST_PART = 4;
-    /** The next snapshot can always be longer than the last one by this part 1/n, and by a log segment. */
+    /** The next snapshot can always exceed the last one by that length divided by this number, plus a log segment. */
     private static final int GROWTH_PART = 8;
 
     private final SnapshotStore store;
@@ -40,7 +43,7 @@ final class SnapshotSpace implements Agent {
     private final LongUnaryOperator logBytesUntil;
     private final LongSupplier stateIndex;
     private long lookedNs;
-    /** The last snapshot, after which the disk may have had space for another one. */
+    /** The last snapshot. The disk may have had space for another one after it. */
     private volatile @Nullable SnapshotFile last;
 
     private volatile boolean isPossible;

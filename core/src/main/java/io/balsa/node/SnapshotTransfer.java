@@ -25,12 +25,13 @@ import org.jspecify.annotations.Nullable;
  * Transfers snapshot files between nodes. It sends the parts that other nodes request, and requests the parts that this node needs.
  *
  * <p>A node that needs a snapshot requests a few parts at a time, and more when half of them have arrived. So a slow disk or network slows
- * down the sender, and no queue grows. If no byte of a part arrives for {@value #ANSWER_TICKS} ticks, or for an election timeout if that is
- * longer, the node asks the next member, because any member may have the file. In the first round, members that are not connected are skipped immediately.
+ * down the sender, and no queue grows. If no byte of a part arrives in time, the node asks the next member, because any member may have the
+ * file. The limit is {@value #ANSWER_TICKS} ticks, or an election timeout if that is longer. In the first round, members that are not
+ * connected are skipped immediately.
  *
- * <p>After {@value #PATIENCE} requests without an answer, or as many as there are members if that is more, the node changes to another
- * snapshot, if a member has one with a sufficient index. Otherwise it gives up, and the leader makes a new offer. The longest partly received
- * snapshot stays on disk. Later transfers continue it as long as the leader's log has all entries after it.
+ * <p>After too many unanswered requests, the node changes to another snapshot, if a member has one with a sufficient index. The limit is
+ * {@value #PATIENCE} requests, or the number of members if that is more. Otherwise it gives up, and the leader makes a new offer. The
+ * longest partly received snapshot stays on disk. Later transfers continue it as long as the leader's log has all entries after it.
  *
  * <p>After an error of the disk, such as missing space, the node waits {@value #REST_TICKS} ticks before it informs the leader, which then
  * offers a snapshot again. It does the same if it has the snapshot but could not install it.

@@ -44,7 +44,7 @@ final class StateAge {
         tickAtNs = startNs;
     }
 
-    /** Returns the age in nanoseconds, without what the node has believed directly after a pause. {@link #NONE} if there is no such time yet. */
+    /** Returns the age in nanoseconds, ignoring what the node assumed directly after a pause. {@link #NONE} if there is no such time yet. */
     long provenNs(final long nowNs) {
         final long atNs = provenAtNs.getAcquire();
         return atNs == NONE ? NONE : Math.max(0, nowNs - atNs);

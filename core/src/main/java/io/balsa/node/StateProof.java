@@ -8,9 +8,9 @@ import io.balsa.statemachine.ApplyAgent;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Decides whether the state of this node is new enough to answer a query without messages for it; see {@link ReadMode}.
+ * Decides whether the state of this node is new enough to answer a query without sending messages; see {@link ReadMode}.
  *
- * <p>For queries with a highest age, this node must know a time at which its state contained everything committed. So it notes the time and
+ * <p>For queries with a maximum age, this node must know a time at which its state contained everything committed. So it notes the time and
  * requests a read from the core, like for a linearizable query. When it has applied the index that a majority has confirmed, its state is not
  * older than that note. All queries use this proof until it is too old. The node renews it at half the age, so queries normally do not wait.
  *
@@ -64,7 +64,7 @@ final class StateProof {
     /**
      * Returns whether the current state is new enough.
      *
-     * @param maxAgeNs highest age in nanoseconds; negative for a linearizable query that accepts the lease of the leader
+     * @param maxAgeNs maximum age in nanoseconds; negative for a linearizable query that accepts the lease of the leader
      */
     boolean covers(final long maxAgeNs) {
         if (apply.isAwaitingRestore()) {

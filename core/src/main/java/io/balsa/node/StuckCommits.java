@@ -14,7 +14,7 @@ import io.balsa.consensus.quorum.VoteResult;
  * A leader answers queries only after it has committed an entry of its own term, and the others have no space for the entries before it.
  *
  * <p>So the next leader must have exactly those entries that a majority stores. With fewer entries, it gets too few votes. With more, it
- * cannot commit them either. An election at random would often choose such a node, so this node asks the right one to take over.
+ * cannot commit them either. A normal election would often choose an unsuitable node, so this node asks a suitable one to take over.
  *
  * <p>If there is no such node, this one stays leader, rejects writes, and answers queries. If it cannot answer queries either, it steps down,
  * unless the others have no majority without it.

@@ -4,7 +4,7 @@ package io.balsa.node;
  * Produces ticks from a monotonic clock.
  *
  * <p>After a pause of the process, there is only one tick. With many ticks at once, the node would conclude that the leader had been silent
- * for long, although the node itself had not listened.
+ * for a long time, although the node itself had not listened.
  *
  * <p>Threading: one owner.
  */

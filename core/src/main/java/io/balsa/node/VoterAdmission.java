@@ -12,8 +12,8 @@ import java.util.function.IntPredicate;
 import java.util.function.ToLongFunction;
 
 /**
- * A membership change that waits until its new voters have the whole log. It also waits for a remaining voter that does not have the log,
- * for example after it lost its disk, if the others would have no majority without it.
+ * A membership change that waits until its new voters have the whole log. It also waits for a remaining voter that lacks the log, if the
+ * majority needs this voter. That happens, for example, after the voter has lost its disk.
  *
  * <p>A voter without the log could leave the cluster permanently without a leader. For example, node 1 is the only voter and adds node 2,
  * whose disk was emptied. Node 2 does not vote until it has all entries. If node 1 crashes before that, it needs the vote of node 2 to

@@ -60,10 +60,10 @@
  * leader sends them again later. Both continue automatically when there is space. The follower rejects reads that need the missing entries,
  * and clients then ask another node ({@code StrandedReads}).
  *
- * <p>If a majority has no space, a leader with space cannot commit its writes. After some time ({@code StuckCommits}), it asks the node whose
- * log a majority stores to become leader. If there is no such node, it stays leader and rejects writes. With an even number of voters,
- * this can happen even if all nodes run. If they then restart, the leader cannot confirm queries until there is space. After some seconds,
- * the nodes reject all queries except local ones ({@code StrandedReads}).
+ * <p>If a majority has no space, a leader with space cannot commit its writes. After some time ({@code StuckCommits}), it transfers
+ * leadership to a node whose whole log a majority has stored. If there is no such node, it stays leader and rejects writes. With an even
+ * number of voters, this can happen even if all nodes run. If they then restart, the leader cannot confirm queries until there is space.
+ * After some seconds, the nodes reject all queries except local ones ({@code StrandedReads}).
  *
  * <h2>Addresses</h2>
  *
@@ -138,7 +138,7 @@
  * <h2>Failure</h2>
  *
  * <p>Any exception of an agent stops the node, and {@link io.balsa.node.FatalErrorPolicy} is called. The node never repeats a failed write
- * or sync.
+ * or sync of the log or the hard state. A failed snapshot does not stop it, and is tried again later.
  */
 @NullMarked
 package io.balsa.node;

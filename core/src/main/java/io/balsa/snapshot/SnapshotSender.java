@@ -58,7 +58,7 @@ public final class SnapshotSender implements AutoCloseable {
      * and the file no longer exists, it gets a newer snapshot.
      */
     private static final long MOST_IDLE_NS = TimeUnit.MINUTES.toNanos(10);
-    /** The same time for a deleted file whose space the next snapshot may need. */
+    /** The shorter limit for a deleted file whose space the next snapshot may need. */
     private static final long MOST_IDLE_ON_SMALL_DISK_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final SnapshotStore store;

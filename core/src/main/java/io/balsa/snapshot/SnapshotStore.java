@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Older snapshots are kept for two reasons. The newest one may turn out to be damaged, and other nodes may have received part of an
  * older one. Both need the log entries after the older snapshot: {@link #neededAfter} returns where these entries start. If the disk is
- * full, only the newest snapshot is kept, also while the next one is written.
+ * full, only the newest snapshot is kept, even while the next one is written.
  *
  * <p>Threading: any thread may call {@link #latest}. A writer and a receiver may run on different threads at the same time.
  *
@@ -347,7 +347,7 @@ public final class SnapshotStore {
         file.write(position, part);
     }
 
-    /** Deletes damaged snapshots and those received in part, except the one that is being received. Returns whether there were any. */
+    /** Deletes damaged and partly received snapshots, except the one that is being received. Returns whether there were any. */
     private boolean deletesUnusedBeside(final Path written) throws IOException {
         final List<Path> unused = filesOf(PARTIAL);
         unused.addAll(filesOf(SET_ASIDE));
@@ -435,7 +435,7 @@ public final class SnapshotStore {
     }
 
     /**
-     * Keeps the newest of the given snapshots and deletes all other snapshot files, also those that could not be published or are only
+     * Keeps the newest of the given snapshots and deletes all other snapshot files, including those that could not be published or are only
      * received in part.
      *
      * @param files all valid snapshots, oldest first

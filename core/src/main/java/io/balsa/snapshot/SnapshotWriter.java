@@ -86,7 +86,7 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
         try {
             return ByteBuffer.allocateDirect(length);
         } catch (final OutOfMemoryError e) {
-            // Java throws this error also if only the limit for direct memory is reached, for example because of the
+            // Java throws this error even if only the limit for direct memory is reached, for example because of the
             // state machine. The heap is then not affected.
             throw new StorageException(
                     "too little direct memory to write a snapshot: bytes=" + length

@@ -45,7 +45,7 @@ final class CommandVersion {
 
     private void check(final int version) {
         if (version > newest) {
-            throw new UnknownVersionException("the state machine is too old: command version in force=" + version
+            throw new UnknownVersionException("the state machine is too old: active command version=" + version
                     + ", newest that it applies=" + newest);
         }
     }

@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends events to the clients of this node. A client asks for the events after a number, and gets one answer as soon as there are any. It then
- * asks again. So a slow client costs nothing but the events that its session keeps anyway, and no other client waits for it.
+ * asks again. So a slow client costs only the events that its session keeps anyway, and no other client waits for it.
  *
  * <p>Each session has at most one open request, the newest one. It is not part of the replicated state.
  *
@@ -79,7 +79,7 @@ final class EventSender {
     }
 
     /**
-     * Answers requests that have an answer, as far as the egress ring has space.
+     * Answers the requests whose answer is ready, as far as the egress ring has space.
      *
      * @param limit starts again with this call
      * @return the number of requests that were looked at

@@ -95,7 +95,7 @@ public final class ReadQueue {
         return offer(ReadRecord.QUERY, readId, connectionId, correlationId, buffer, offset, length);
     }
 
-    /** Adds a query that would also accept an older state, but not as old as the current one may be. Otherwise like {@link #offer}. */
+    /** Adds a query that accepts an old state, if the state of this node may be too old for it. Otherwise like {@link #offer}. */
     public boolean offerLocal(
             final long readId,
             final long connectionId,

@@ -5,7 +5,7 @@ public enum SessionEnd {
     /** The client has closed it. */
     CLOSED,
     /**
-     * The cluster has closed it, because there were too many sessions or too many stored replies, and no other session was unused for longer.
+     * The cluster has closed it, because there were too many sessions or too many stored replies, and this session was the least recently used one.
      * Its client may still be running, and then opens a new session.
      */
     EVICTED

@@ -6,7 +6,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of all sessions on one replica. They depend only on the log, so they are the same on all replicas, including those that are gone.
+ * The events of all sessions on one replica. They depend only on the log, so all replicas keep and delete the same events.
  *
  * <p>Threading: the apply thread.
  */

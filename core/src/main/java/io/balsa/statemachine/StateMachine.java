@@ -155,9 +155,9 @@ public interface StateMachine extends AutoCloseable {
      * Returns a hash of the state, or of its most important parts, without delay. The nodes of a running cluster call it at the same indexes of
      * the log, compare the results, and report replicas that differ. The default of 0 means that they cannot be compared.
      *
-     * <p>It must be equal on all nodes that have applied the same commands, also after a restart and after {@link #loadSnapshot}. So it must
-     * depend only on the state. For a small state, return {@link #stateHash}. For a large one, keep a sum of the hashes of all items: with each
-     * change, subtract the hash of the old item and add that of the new one. A build that computes the hash differently needs a higher
+     * <p>It must be equal on all nodes that have applied the same commands, even after a restart and after {@link #loadSnapshot}. So it must
+     * depend only on the state. For a small state, return {@link #stateHash}. For a large state, keep a sum of the hashes of all items. With
+     * each change, subtract the hash of the old item and add that of the new one. A build that computes the hash differently needs a higher
      * {@link #commandVersion}.
      *
      * <p>No command is applied meanwhile, so the method should take at most a millisecond. If it throws an exception, the state is not compared.

@@ -28,10 +28,10 @@ public final class StateMemory implements AutoCloseable {
     /** Memory allocated above the limit, in bytes. */
     private static final AtomicLong BEYOND = new AtomicLong();
 
-    /** The part 1/n of the machine's memory that is reserved for code, classes and threads. */
+    /** The machine's memory divided by this number is reserved for code, classes and threads. */
     private static final int SHARE_FOR_JAVA = 16;
     /**
-     * The part 1/n of the machine's memory that is always available for state, even if the heap may use almost all memory. Few programs use
+     * The machine's memory divided by this number is always available for state, even if the heap may use almost all memory. Few programs use
      * such a heap completely.
      */
     private static final int LEAST_SHARE = 4;

@@ -21,7 +21,7 @@ public interface StateSnapshot extends AutoCloseable {
     boolean write(SnapshotSink sink) throws IOException;
 
     /**
-     * Releases the state. Called once, also if not all bytes were written, and before the state machine is closed. The apply thread may
+     * Releases the state. Called once, even if not all bytes were written, and before the state machine is closed. The apply thread may
      * reuse the released memory, so this method must be thread-safe with it.
      */
     @Override

@@ -17,8 +17,8 @@ public interface TimedStateMachine extends StateMachine {
     }
 
     /**
-     * Returns how much the time of a command may be too early, in milliseconds, at least 1. With a higher value, the log contains fewer entries that
-     * set the clock. Timers still expire in time. The default is 1.
+     * Returns by how much the time of a command may be too early, in milliseconds, at least 1. With a higher value, the log contains fewer
+     * entries that set the clock. Timers still expire in time. The default is 1.
      */
     default int timeStepMs() {
         return 1;

@@ -6,7 +6,8 @@ package io.balsa.typed;
  * <p>All nodes must get the same results, so:
  *
  * <ul>
- *   <li>Equal objects give equal bytes, on every machine. Mind the order of a {@link java.util.HashMap}: it depends on what the map held before.
+ *   <li>Equal objects give equal bytes, on every machine. Take care with the order of a {@link java.util.HashMap}: it depends on what the
+ *       map held before.
  *   <li>Equal bytes give equal objects. A field that is missing must not be filled from a clock, a random source, or the time zone.
  *   <li>New builds read what old builds wrote: the log and the snapshots keep it. So do not rename or remove a field.
  *   <li>Bytes that are no such object end in an exception. They must not be taken for another object.

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The bytes of a command: the version that it needs, and what the codec made of it. The package draws them.
+ * The bytes of a command: the version that it needs, and the command as the codec has encoded it. The package page shows the layout.
  *
  * <p>The texts of rejections are replicated. All releases must use the same ones.
  */
@@ -38,7 +38,7 @@ final class CommandBytes {
     /**
      * Returns the command of an entry.
      *
-     * @throws CommandRejectedException if its version is not in force, or the codec does not know it
+     * @throws CommandRejectedException if its version is not active, or the codec does not know it
      */
     static <C> C decode(final Codecs<C, ?, ?> codecs, final CommittedCommand entry) {
         if (entry.length() < HEAD_LENGTH) {
@@ -68,7 +68,7 @@ final class CommandBytes {
                 "the service cannot read this command; send it with a TypedClient that has the codecs of the service");
     }
 
-    /** Logs ever more rarely, because a client may repeat such commands without end. */
+    /** Logs at growing intervals, because a client may repeat such commands forever. */
     private static void warn(final long index, final Exception cause) {
         if (Long.bitCount(UNREADABLE.incrementAndGet()) == 1) {
             LOG.log(

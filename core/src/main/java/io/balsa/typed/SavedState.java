@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The state of a service as bytes of its own, which are written while the service goes on. */
+/** A copy of the saved state of a service, which is written while the service continues. */
 final class SavedState implements StateSnapshot {
     private static final System.Logger LOG = System.getLogger("io.balsa.typed");
     /** A quarter of the shortest default time after which other nodes elect a new leader. */
@@ -39,8 +39,8 @@ final class SavedState implements StateSnapshot {
     }
 
     /**
-     * Too little memory for the copy does no harm to the state. The {@link Error} would stop the node, also as a cause, and then all the others: they
-     * save at the same index.
+     * Too little memory for the copy does no harm to the state. The Error would stop the node, even as the cause of an exception. It would
+     * then stop all others, because they save at the same index.
      */
     private static byte[] copy(final Supplier<byte[]> save) {
         try {

@@ -5,7 +5,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** UTF-8. Half a surrogate pair and damaged bytes are errors, because Java would replace them without a word. */
+/** UTF-8. Half a surrogate pair and damaged bytes are errors, because Java would replace them silently. */
 final class StringCodec implements Codec<String> {
     @Override
     public byte[] encode(final String value) {

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Sends the commands and queries of a {@link TypedStateMachine} as objects.
  *
- * <p>The methods throw what those of {@link BalsaClient} throw, and the futures complete with it. If the state machine rejects a request, that is
- * a {@link io.balsa.client.RequestRejectedException}.
+ * <p>The methods throw the same exceptions as those of {@link BalsaClient}, and the futures fail with them. If the state machine rejects a
+ * request, that is a {@link io.balsa.client.RequestRejectedException}.
  *
  * <p>Threading: any thread.
  */
@@ -28,7 +28,7 @@ public final class TypedClient<C, Q, R> implements AutoCloseable {
         this.codecs = codecs;
     }
 
-    /** Has a command committed and applied, exactly once, and returns its result; see {@link BalsaClient#command}. */
+    /** Sends a command, waits until it is committed and applied exactly once, and returns its result; see {@link BalsaClient#command}. */
     public R command(final C command) {
         return decode(client.command(CommandBytes.encode(codecs, command)));
     }

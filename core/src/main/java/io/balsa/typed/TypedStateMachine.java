@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A replicated service that works with objects. It has five methods, and {@link io.balsa.node.RaftNode#launch RaftNode.launch} takes it.
  *
- * <p>All nodes apply the same commands in the same order, and must get to the same state:
+ * <p>All nodes apply the same commands in the same order, and must reach the same state:
  *
  * <ul>
  *   <li>Use no random number, and no data from outside. Put them into the command. For the time, see
@@ -42,11 +42,11 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
      *
      * <p>To reject a command, throw a {@link CommandRejectedException} before anything is changed. The client gets its message.
      *
-     * @param entry where the command stands in the log; borrowed until the method returns
+     * @param entry the position of the command in the log; borrowed until the method returns
      */
     R apply(C command, CommittedCommand entry);
 
-    /** Answers a query, and changes nothing. The answer reflects all commands that a client had a result of before it asked. */
+    /** Answers a query, and changes nothing. The answer reflects all commands that were answered before the query was sent. */
     R query(Q query);
 
     /**
@@ -59,8 +59,7 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
     /**
      * Replaces the whole state by one that {@link #save} returned, on this node or another one.
      *
-     * <p>It may come from an earlier build. During a rolling upgrade it may also come from the next build, until the new version of commands is in
-     * force.
+     * <p>It may come from an earlier build. During a rolling upgrade it may also come from the next build, until the new command version is active.
      */
     void load(byte[] state);
 

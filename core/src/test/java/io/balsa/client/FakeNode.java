@@ -58,7 +58,7 @@ public final class FakeNode implements IngressHandler, ClientConfig.LocalNode, A
     /** Reason for rejecting queries on a follower; without one, the follower answers them. */
     @Nullable
     String readRefusal = "no leader";
-    /** Whether its state is too old for queries with a highest age. */
+    /** Whether its state is too old for queries with a maximum age. */
     boolean stale;
     /** If true, the node applies commands but does not answer the client. */
     boolean mute;

@@ -12,7 +12,7 @@ class RemovedLeaderTest {
     private static final MembershipChange REMOVE_SELF = MembershipChange.of(Operation.REMOVE, 1);
 
     @Test
-    void shouldRejectProposalsWhenARemovedLeaderStaysInOffice() {
+    void shouldRejectProposalsWhenARemovedLeaderStaysLeader() {
         final ScriptedRaft leader = ScriptedRaft.of(3, settings -> settings.stepDownOnRemoval(false))
                 .leader()
                 .accept(2, 1);
@@ -48,7 +48,7 @@ class RemovedLeaderTest {
 
     /** A node that has another membership entry knows that the previous one is committed. */
     @Test
-    void shouldProposeAnEmptyChangeWhenARemovedLeaderStaysInOffice() {
+    void shouldProposeAnEmptyChangeWhenARemovedLeaderStaysLeader() {
         final ScriptedRaft leader = ScriptedRaft.settledLeader(3, settings -> settings.stepDownOnRemoval(false));
         leader.change(REMOVE_SELF);
 

@@ -63,7 +63,7 @@ class KvStateMachineTest {
 
     /** As the first release does, which has no such operations: it may apply the same commands. */
     @Test
-    void shouldRejectNewOperationsWhileTheFirstVersionIsInForce() {
+    void shouldRejectNewOperationsWhileTheFirstVersionIsActive() {
         kv.put("a", "one");
 
         assertThat(kv.deleteIfVersion("a", 1)).isEqualTo("UNSUPPORTED version=0 before=0 length=0");

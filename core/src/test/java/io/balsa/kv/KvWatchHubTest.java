@@ -24,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Tests that watchers see all changes once and in order, also if they are slow or start in the past. */
+/** Tests that watchers see all changes once and in order, even if they are slow or start in the past. */
 class KvWatchHubTest {
     private static final int STEPS = 1_500;
 

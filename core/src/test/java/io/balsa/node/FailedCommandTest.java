@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The state machine throws an exception for a command. The example in the README does so when its sum gets too large. */
 class FailedCommandTest {
     @Test
-    void shouldReportTheErrorAndContinueAlsoAfterARestart(@TempDir final Path directory) {
+    void shouldReportTheErrorAndContinueEvenAfterARestart(@TempDir final Path directory) {
         final NodeConfig config = SmallNode.config()
                 .clusterId(7)
                 .nodeId(1)

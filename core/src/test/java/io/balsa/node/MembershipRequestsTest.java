@@ -136,7 +136,7 @@ class MembershipRequestsTest {
 
     /**
      * The disk of node 3 was replaced, and the node is still receiving the log. Without node 2, nothing could be committed until then. If
-     * another voter is gone, node 3 even stays silent, and the cluster would stop for good.
+     * another voter is gone, node 3 even stays silent, and the cluster would stop permanently.
      */
     @Test
     void shouldKeepAVoterUntilTheOthersHaveTheLog() {

@@ -58,7 +58,7 @@ class ReadModesTest {
         }
     }
 
-    /** A voter of the first release may help to elect another leader, also after it has lost the connection to this one. */
+    /** A voter of the first release may help to elect another leader, even after it has lost the connection to this one. */
     @Test
     void shouldHaveNoLeaseWhenAVoterThatIgnoresItWasNeeded() {
         final int leaderId = cluster.leaderId();
@@ -118,7 +118,7 @@ class ReadModesTest {
 
     /** While the client has a leader, it sends such queries there. */
     @Test
-    void shouldRejectAQueryWithAHighestAgeWhenThereIsNoLeader() {
+    void shouldRejectAQueryWithAMaximumAgeWhenThereIsNoLeader() {
         final int leaderId = cluster.leaderId();
         final int followerId = leaderId % 3 + 1;
         try (SteppedUser user = new SteppedUser(cluster, followerId)) {

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some disks become full and stay full, while clients write and another node is away for a time, or for good. The cluster may reject writes,
+ * Some disks become full and stay full, while clients write and another node is away for a time, or permanently. The cluster may reject writes,
  * but it must continue otherwise:
  *
  * <ul>

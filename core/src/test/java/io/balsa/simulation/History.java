@@ -30,7 +30,7 @@ final class History {
     /**
      * A client sends a request.
      *
-     * @param mostAgeNs highest age of the state that answers a read. The read may then happen that much before the request
+     * @param mostAgeNs maximum age of the state that answers a read. The read may then happen that much before the request
      */
     Operation begin(
             final int clientId, final Kind kind, final int register, final long expected, final long mostAgeNs) {

@@ -334,7 +334,7 @@ final class SimSettings {
         return hasReadModes ? READ_MODES[(int) (operationId % READ_MODES.length)] : ReadMode.LINEARIZABLE;
     }
 
-    /** Returns the highest age of the state for a mode in simulated time. The clock of the node may be slow. */
+    /** Returns the maximum age of the state for a mode in simulated time. The clock of the node may be slow. */
     static long mostAgeNs(final ReadMode mode) {
         return mode == AGED ? TimeUnit.MILLISECONDS.toNanos(MOST_AGE_MS + 1) : 0;
     }

@@ -43,7 +43,7 @@
  *   FullDisksChecker     in plan full, after the faults: some disks stay full, and the cluster rejects writes but continues otherwise
  *   RejectedSnapshotChecker  in a fifth of these runs instead: a node cannot install any snapshot, and the others do not keep their logs for it
  *   ActingLeaderChecker  in plan listeners: at most one node is told that it is leader
- *   AddressChecker       in plan move: all members know the current addresses, also after a power cut
+ *   AddressChecker       in plan move: all members know the current addresses, even after a power cut
  *   LivenessChecker      in the calm: all nodes must work and agree within a time limit, also with a new client
  *   NothingWrongChecker  in the calm: no election, lost connection or unknown result without a cause
  *   CalmOperator         in the calm: an operator can change the leader and the members

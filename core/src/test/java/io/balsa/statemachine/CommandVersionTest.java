@@ -68,7 +68,7 @@ class CommandVersionTest {
             assertThatThrownBy(replica::applyAll)
                     .isInstanceOf(ApplyException.class)
                     .hasMessageContaining("type=VERSION")
-                    .hasMessageContaining("in force=2, newest that it applies=1")
+                    .hasMessageContaining("version=2, newest that it applies=1")
                     .hasMessageEndingWith("Start it with the release that the other nodes run");
         }
 
@@ -103,7 +103,7 @@ class CommandVersionTest {
         final Replica reader = new Replica(1);
 
         assertThatThrownBy(reader::loadSnapshot)
-                .hasMessageContaining("in force=2, newest that it applies=1")
+                .hasMessageContaining("version=2, newest that it applies=1")
                 .hasMessageEndingWith("Start it with the release that the other nodes run");
 
         assertThat(reader.loads).isZero();

@@ -22,8 +22,8 @@ interface ApiCall<A> {
     default void markReadOnly() {}
 
     /**
-     * Declares that a unary call may wait for any time, and does not keep its request in memory meanwhile. It then ends at the deadline of its
-     * client. Only the handler may call this, before it returns.
+     * Declares that a unary call may wait for an unlimited time, and does not keep its request in memory meanwhile. It then ends at the
+     * deadline of its client. Only the handler may call this, before it returns.
      */
     default void expectLongWait() {}
 

@@ -33,7 +33,10 @@ final class ApiServer implements AutoCloseable {
     /** etcd, too, accepts this many bytes more than its limit for a request, and then decides about the request itself. */
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
-    /** Requests, answers of streams and unary answers may each use this part of the heap. The gateway copies a request twice on its way to the store. */
+    /**
+     * Requests, answers of streams and unary answers may each use this fraction of the heap. The gateway copies a request twice on its way
+     * to the store.
+     */
     private static final int HEAP_PARTS = 6;
 
     private static final int CLOSE_TIMEOUT_S = 5;

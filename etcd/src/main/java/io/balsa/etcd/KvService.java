@@ -134,7 +134,7 @@ final class KvService {
                         access.query(KvState.toQuery(), ReadMode.LINEARIZABLE).handle((state, failure) -> answer));
     }
 
-    /** If several things are wrong with a put, etcd first looks at the lease, and the store at the key. */
+    /** If several things are wrong with a put, etcd checks the lease first, but the store checks the key first. */
     private static CompletableFuture<KvTxnResult> explain(
             final StoreAccess access, final PutRequest request, final Throwable failure) {
         final CompletableFuture<KvTxnResult> failed = CompletableFuture.failedFuture(failure);

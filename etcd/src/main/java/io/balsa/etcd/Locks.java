@@ -116,8 +116,8 @@ final class Locks {
     }
 
     /**
-     * Waits until a client holds the lock. If it gets an error or has cancelled, its key is deleted. Otherwise, the lock would come to a client
-     * that does not expect it.
+     * Waits until a client holds the lock. If it gets an error or has cancelled, its key is deleted. Otherwise, a client would get the lock
+     * without expecting it.
      *
      * @param entered completes when the key has the value that the client wants
      */

@@ -104,7 +104,7 @@ final class MaintenanceService {
                                 .thenApply(done -> new MoveLeaderResponse(headers.at(0)))));
     }
 
-    /** Returns what this node has applied, also while there is no leader. */
+    /** Returns what this node has applied, even while there is no leader. */
     private CompletableFuture<KvState> state() {
         return store.asGateway().query(KvState.toQuery(), ReadMode.LOCAL).thenApply(KvState::decode);
     }

@@ -30,7 +30,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
     private long offset;
 
     /**
-     * @param user the way to the store, with the rights of the client
+     * @param user access to the store, with the rights of the client
      * @param all the way to the store, with all rights
      * @param executor runs what blocks
      */

@@ -45,7 +45,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     private CompletionStage<?> last = CompletableFuture.completedFuture(null);
 
     /**
-     * @param access the way to the store, with the rights of the client
+     * @param access access to the store, with the rights of the client
      * @param revision returns the newest revision of this node
      * @param onEnd called when the client has gone
      */
@@ -234,7 +234,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         return headers;
     }
 
-    /** Tells the client how far its idle watches are, if it wants to know. */
+    /** Tells the client which revision its idle watches have reached, if it wants to know. */
     synchronized void notifyProgress() {
         watches.forEach((id, watch) -> {
             if (watch.isProgressDue()) {

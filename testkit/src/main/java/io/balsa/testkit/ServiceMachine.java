@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 class ServiceMachine implements SessionStateMachine {
     /**
-     * Length of the start of a snapshot. It contains the index of the last command and a hash of the state. Then follow the number of timers
-     * and a hash of the events since that command, and whether the node had the previous build.
+     * Length of the start of a snapshot. It contains the index of the last command and a hash of the state. The next fields are the number
+     * of timers, a hash of the events since that command, and whether the node had the previous build.
      */
     private static final int HEAD_LENGTH = 5 * Long.BYTES;
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Builds the suite of a commit: in a work tree of its own, so that yours stays as it is, and once, since a commit does not change.
+ * Builds the suite of a commit in a separate work tree. Each commit is built only once.
  *
  * <pre>
  *   target/arms/COMMIT.jar     the suite, kept

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param trials number of trials; each is one crash of a leader
  * @param elected number of trials that ended with a new leader; the others were given up
  * @param meanMs mean time from the crash until all other nodes know the new leader; {@code null} if a trial was given up
- * @param percentilesMs the percentiles 0 to 100, each the least time that so many trials did not exceed; {@code null} where
- *     trials were given up
+ * @param percentilesMs the percentiles 0 to 100, in milliseconds; null for a percentile that falls on abandoned trials
  */
 public record ElectionTimes(
         String timeouts, int trials, int elected, @Nullable Double meanMs, List<@Nullable Double> percentilesMs) {

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /**
  * Runs benchmarks with the allocation profiler and finds those that allocate.
  *
- * <p>A JVM itself allocates now and then, mainly while it warms up. Code that allocates does so all the time. So a benchmark over the limit
+ * <p>A JVM itself allocates occasionally, mainly while it warms up. Code that allocates does so all the time. So a benchmark over the limit
  * is measured again, each time with longer iterations. It fails only if it exceeds the limit every time.
  *
  * <p>Threading: one thread; the benchmarks run in separate JVMs, one after the other.

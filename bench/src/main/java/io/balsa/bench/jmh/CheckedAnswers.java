@@ -4,7 +4,7 @@ import io.balsa.client.ReplyHandler;
 import io.balsa.client.ResponseStatus;
 import org.agrona.DirectBuffer;
 
-/** Receives the answers of a benchmark that measures no failures: each one is an error. */
+/** Receives the answers of a benchmark, and treats each failed request as an error. */
 final class CheckedAnswers implements ReplyHandler {
     @Override
     public void onCommandReply(

@@ -22,7 +22,7 @@ public class KvHistoryBenchmark {
     @Param({"1000", "100000"})
     private int entries;
 
-    /** The store as before it had revisions; with revisions, which is the default; and with 16 MiB of history. */
+    /** The store without revisions, with revisions (the default), and with 16 MiB of history. */
     @Param({"unknown", "none", "recent"})
     private String history;
 

@@ -53,7 +53,7 @@ final class KvPuts implements CommittedCommand {
         return index;
     }
 
-    /** Applies all later commands as members do that know revisions. */
+    /** Applies all later commands with revisions enabled. */
     void useRevisions() {
         version = KvRequestLayout.COMMAND_VERSION;
     }

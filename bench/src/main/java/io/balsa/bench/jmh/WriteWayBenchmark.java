@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Compares ways to make the next bytes of a preallocated file durable, by their number. {@link io.balsa.log} uses {@link Way#WRITE}.
+ * Compares ways to make the next bytes of a preallocated file durable, for several numbers of bytes. {@link io.balsa.log} uses {@link Way#WRITE}.
  *
  * <p>The file is in the temporary directory, {@code -Djava.io.tmpdir}. It is written completely in advance, so that no block is allocated
  * and the size does not change. At the end of the file, writing continues at its start.
@@ -41,7 +41,7 @@ public class WriteWayBenchmark {
         MAPPED,
         /** {@code pwrite} into the page cache, and {@code fdatasync}. */
         WRITE,
-        /** {@code pwrite} past the page cache, in whole blocks of the file system, and {@code fdatasync}. */
+        /** {@code pwrite} without the page cache, in whole blocks of the file system, and {@code fdatasync}. */
         DIRECT,
         /** The same with {@code O_DSYNC}, which combines both calls. */
         DIRECT_DSYNC

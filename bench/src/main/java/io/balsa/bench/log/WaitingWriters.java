@@ -111,8 +111,8 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Waits until a sync thread has started on the entries of waiting writers. Only then do the writers answered last append again, as in a
-     * node.
+     * Waits until a sync thread has started on the entries of waiting writers. The writers that got the latest answers append again only
+     * after that, as in a node.
      */
     private void letNextSyncBegin() {
         while (agent.isDue()) {

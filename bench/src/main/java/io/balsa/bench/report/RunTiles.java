@@ -121,7 +121,7 @@ final class RunTiles {
     }
 
     /**
-     * JMH itself allocates a little in each iteration. With long operations this is much per operation, although the benchmark allocates
+     * JMH itself allocates a little in each iteration. With long operations, this gives many bytes per operation, although the benchmark allocates
      * nothing.
      */
     private void allocation() {

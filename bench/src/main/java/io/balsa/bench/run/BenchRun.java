@@ -45,11 +45,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures everything that a profile asks for. The order matters: first the machine, while it is idle; then loads on a warm cluster; then
- * kills of its leader; and last the benchmarks, when the cluster no longer uses the cores.
+ * Measures everything that a profile asks for. The order matters. The machine is measured first, while it is idle. Loads on a warm cluster
+ * and kills of its leader follow. The benchmarks run last, when the cluster no longer uses the cores.
  *
  * <p>If one part fails, the run records a problem and continues with the parts that are still possible. The results so far are saved after
- * each part, with the problem that the run did not end. So a run that is killed can still be reported. Threading: one thread.
+ * each part, and are marked as those of an unfinished run. So a run that is killed can still be reported. Threading: one thread.
  */
 public final class BenchRun {
     private static final String SYNC_POLICY = "sync.policy";
@@ -230,7 +230,7 @@ public final class BenchRun {
         }
     }
 
-    /** Asks the nodes how many they are, and whether they sync before they acknowledge. */
+    /** Asks the nodes how many members the cluster has, and whether they sync before they acknowledge. */
     private void ask(final BenchCluster cluster) {
         try (ClusterWatch watch = cluster.watch()) {
             final List<StatusReport> reports = watch.ask();

@@ -3,8 +3,8 @@ package io.balsa.bench.run;
 import java.util.OptionalInt;
 
 /**
- * Finds the highest rate that the cluster sustains. The rate is doubled until one is missed. Then the search halves the gap between the
- * highest sustained and the lowest missed rate a few times, in equal ratios.
+ * Finds the highest rate that the cluster sustains. The rate is doubled until one is missed. Then a few steps of a binary search follow, on
+ * a logarithmic scale, between the highest sustained and the lowest missed rate.
  *
  * <p>A rate counts as missed only after two failures in a row. On a shared machine, a single stall of the disk says nothing about the rate.
  *

@@ -103,7 +103,7 @@ public final class LoadPhases implements AutoCloseable {
         port.awaitConnected(CONNECT_TIMEOUT);
     }
 
-    /** Waits until the cluster accepts commands. A client that was idle for long must connect again. */
+    /** Waits until the cluster accepts commands. A client that was idle for a long time must connect again. */
     public void awaitConnected() {
         port.awaitConnected(CONNECT_TIMEOUT);
     }

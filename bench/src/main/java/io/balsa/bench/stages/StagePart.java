@@ -8,8 +8,8 @@ import io.balsa.node.StageSample;
  */
 public enum StagePart {
     /**
-     * The leader takes the command from the ingress ring, assigns an index and copies the command into the log segment, together with its
-     * batch.
+     * The leader takes the command from the ingress ring, assigns an index and copies the command into the append buffer of the log,
+     * together with its batch.
      */
     APPEND("append"),
     /** The leader passes the entry to the transport. */

@@ -14,7 +14,7 @@ class NodeFolderTest {
     Path place;
 
     @Test
-    void shouldKeepTheDataOfAnotherRunWhenThatStillHoldsThem() throws IOException {
+    void shouldKeepTheDataOfAnotherRunWhileThatRunIsAlive() throws IOException {
         try (NodeFolder running = NodeFolder.create(place)) {
             Files.writeString(running.path().resolve("entry"), "acknowledged");
 

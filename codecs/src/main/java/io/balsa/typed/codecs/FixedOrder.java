@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Has Jackson write maps and sets without an order by the text of their keys and elements. Their own order depends on what they held before, or
+ * Makes Jackson sort unordered maps and sets by the text of their keys and elements. Their own order depends on what they held before, or
  * on the process, so the replicas would write different bytes.
  */
 final class FixedOrder extends BeanSerializerModifier {

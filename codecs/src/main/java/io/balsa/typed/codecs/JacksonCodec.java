@@ -26,8 +26,8 @@ import java.util.List;
  *
  * <ul>
  *   <li>Equal objects give equal bytes. The elements of a {@code HashMap} or {@code HashSet} are sorted.
- *   <li>Fields count, getters do not. A field that is null, 0 or false is left out. So a new field changes no byte until it is used, and old
- *       builds can read what new ones write.
+ *   <li>Fields count, getters do not. A field that is null, 0 or false is left out. So a new field does not change the encoding until it is
+ *       used, and old builds can read what new ones write.
  *   <li>A field that the class does not have is an error. To let old clients read the results of a newer service, annotate the class of the
  *       results with {@code @JsonIgnoreProperties(ignoreUnknown = true)}.
  *   <li>An object of a sealed interface is written with the simple name of its class. So do not rename these classes.

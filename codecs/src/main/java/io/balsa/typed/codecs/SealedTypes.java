@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Has Jackson write the class name of each object of a sealed interface, unless annotations say how to tell them apart. */
+/** Makes Jackson write the class name of each object of a sealed interface, unless annotations say how to distinguish the classes. */
 final class SealedTypes extends JacksonAnnotationIntrospector {
     private static final JsonTypeInfo.Value BY_NAME = JsonTypeInfo.Value.construct(
             JsonTypeInfo.Id.NAME, JsonTypeInfo.As.PROPERTY, "@type", null, false, null, null);

@@ -50,7 +50,7 @@ public final class BuildStore {
 
     /**
      * Stores a build and replaces an earlier one with the same name. A name that starts with a dot is for internal use: such a build is
-     * deleted when this process ends, also after Ctrl-C.
+     * deleted when this process ends, even after Ctrl-C.
      *
      * @param classPath directories and jars, in order
      * @throws IOException if an entry does not exist or a file cannot be written

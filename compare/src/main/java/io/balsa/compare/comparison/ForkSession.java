@@ -65,7 +65,7 @@ final class ForkSession {
      * Runs blocks until the time is over. A benchmark stops earlier if its result is precise enough, and the others get its time.
      *
      * @param schedule the forks and their order
-     * @param fewest number of blocks in which every benchmark runs, however long this takes
+     * @param fewest number of blocks in which every benchmark runs, even if this takes long
      * @param seconds available time, measured from the start of the progress display
      * @param isKnown decides from the forks of a benchmark whether its result is precise enough
      * @throws IOException if a JVM cannot start or a file cannot be written

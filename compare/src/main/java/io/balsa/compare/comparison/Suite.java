@@ -35,7 +35,7 @@ public record Suite(Path home, Path jar, Environment environment) {
     }
 
     /**
-     * Copies the jar of this program, and makes all later forks use the copy, also those that JMH starts. A command with several steps must
+     * Copies the jar of this program, and makes all later forks use the copy, including those that JMH starts. A command with several steps must
      * call this first. Otherwise a build between two steps would change the measured code.
      *
      * @return the copy

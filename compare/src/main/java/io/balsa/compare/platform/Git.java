@@ -13,8 +13,8 @@ import java.util.Optional;
  * <p>In a git hook, environment variables name the index of the new commit. They are removed here, because a checkout of another commit
  * would otherwise change that index.
  *
- * <p>The repository may belong to another user. Git normally refuses that, as protection from foreign hooks and settings. Here no hook
- * runs, and the caller runs programs of that repository anyway.
+ * <p>The repository may belong to another user. Git normally refuses that, as protection from foreign hooks and settings. No hook runs here,
+ * and the caller already trusts the programs of that repository.
  *
  * <p>Threading: safe for several threads.
  */

@@ -12,7 +12,7 @@ import org.apache.commons.statistics.descriptive.Median;
  * where each cut adds a penalty. PELT (Killick, Fearnhead, Eckley 2012) finds the same result, and is faster only for longer series.
  *
  * <p>The cost of a segment is the sum of the distances to its median, divided by the noise. This is the likelihood of double exponential
- * noise, on which a single extreme value has little influence. Such a value is no segment of its own either, because a segment needs
+ * noise, on which a single extreme value has little influence. Such a value does not form a separate segment either, because a segment needs
  * {@value #SHORTEST} values. The noise is estimated from the steps between neighbouring values, because changes of level hardly affect
  * these.
  */
@@ -21,8 +21,8 @@ public final class ChangePoints {
     public static final int SHORTEST = 3;
 
     /**
-     * The penalty per cut is this multiple of {@code log n}. It pays for the position and the level, as in the modified BIC of Zhang and
-     * Siegmund.
+     * The penalty per cut is this multiple of {@code log n}. It is the cost of two parameters, position and level, as in the modified BIC of
+     * Zhang and Siegmund.
      */
     private static final double PENALTY = 3;
 

@@ -15,8 +15,8 @@ import java.util.function.ToDoubleFunction;
  * comparisons.
  *
  * <p>A replayed comparison draws random blocks of the recording, with replacement, as many as fit into ten minutes. For each block it is
- * random which of the two identical arms is A. A slowdown is simulated in one of two ways: the times of B are increased in one benchmark,
- * or B uses the forks of the third arm, which was really slower.
+ * random which of the two identical arms is A. A slowdown is simulated in one of two ways. The times of B are increased in one benchmark. Or
+ * B uses the forks of the third arm, which was really slower.
  */
 public final class Replay {
     /** One of the two identical arms of a recording. */

@@ -7,14 +7,14 @@ import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
  * The usual difference between measurements of identical code at different times. A comparison with a saved baseline cannot see this
- * difference in its own forks, however many there are.
+ * difference in its own forks, even if there are many.
  *
  * <p>The model has random effects: the level of a session is the level of the code plus a random deviation. The size of this deviation is
  * estimated from commits that were measured more than once, as the distances of their sessions from their mean. There are few such commits.
  * So the differences between parts of recordings are added, with the weight of {@value #KNOWN} repetitions. If there are too few
  * recordings, a guess takes their place. This is the moderated variance of Smyth 2004, "Linear models and empirical Bayes methods for
- * assessing differential expression in microarray experiments". The noise within the sessions is not subtracted, so the estimate is rather
- * too large than too small.
+ * assessing differential expression in microarray experiments". The noise within the sessions is not subtracted, so the estimate tends to be
+ * too large.
  *
  * <p>An interval between two sessions is widened like the prediction interval of a meta-analysis (Higgins, Thompson, Spiegelhalter 2009).
  * The squares of its half widths grow by {@code (t * sigma)^2} for each of the two sessions. Student's t makes the interval wider if there

@@ -16,7 +16,7 @@ final class SharedSpeed {
 
     /**
      * Returns whether two groups of forks come from two speeds of the machine. If the forks themselves caused the groups, partners would be
-     * in different groups as often as by chance, and would then differ by the gap. The machine is the cause if this happens less than half
+     * in different groups at the rate of chance. They would then differ by the gap. The machine is the cause if this happens less than half
      * as often.
      */
     static boolean madeGroups(final ForkPairs pairs, final Metric metric) {

@@ -21,8 +21,8 @@ final class Stability {
     /**
      * Returns the reasons why these forks allow no verdict; empty if there are none.
      *
-     * <p>Code becomes faster while it warms up. This is no problem if it is equal in both arms. But if the effect changes between the first
-     * and the second half of the measurement, certainly and by more than the margin, the forks were still warming up.
+     * <p>Code becomes faster while it warms up. This is no problem if it is equal in both arms. But the forks were still warming up if the
+     * effect differs between the two halves of the measurement. This difference must be certain, and larger than the margin.
      */
     static List<String> defects(final ForkPairs pairs, final double margin) {
         final double[] trends = IntStream.range(0, pairs.armA().size())

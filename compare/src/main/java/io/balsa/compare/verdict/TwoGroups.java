@@ -7,7 +7,7 @@ import java.util.Arrays;
  *
  * <p>The values are divided where the groups are narrowest. The result counts as two groups if their means are more than {@value #APART}
  * times their mean standard deviation apart (Ashman's D). For normally distributed values, this number is about 2.7. Each group needs a
- * fifth of the values, so a short disturbance of the machine is no group.
+ * fifth of the values, so a short disturbance of the machine does not count as a group.
  *
  * @param gap distance between the means of the groups
  * @param slower share of the values in the upper group

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param estimate the effect of B against A by that metric; {@code null} if there were too few forks
  * @param twin the effect by the other metric, for comparison; {@code null} if not measured
  * @param band the margin
- * @param morePairs estimated number of additional forks of each arm that would decide an inconclusive verdict; otherwise {@code null}, also
- *     if they would be too many
+ * @param morePairs estimated number of additional forks of each arm that would decide an inconclusive verdict; null for other verdicts, and
+ *     if too many would be needed
  * @param reasons the reasons in words, the decisive one first
  */
 public record Verdict(

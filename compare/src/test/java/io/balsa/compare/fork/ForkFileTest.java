@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the file with the forks, also after a run was killed while it wrote a line. */
+/** Tests the file with the forks, even after a run was killed while it wrote a line. */
 class ForkFileTest {
     @TempDir
     Path folder;

@@ -28,8 +28,8 @@ package io.balsa.consensus.membership;
  *       payloads, and such a voter never becomes a witness (see {@link MembershipChanger}).
  * </ul>
  *
- * <p>The disadvantage is a lower availability. If only the leader and witnesses have an entry, the entry is available again only when the
- * leader is. Until then, the witnesses reject candidates without the entry. A witness gets an entry only after the leader has synced it.
+ * <p>The disadvantage is a lower availability. If only the leader and witnesses have an entry, the entry is unavailable while the leader is
+ * down. Meanwhile, the witnesses reject candidates without the entry. A witness gets an entry only after the leader has synced it.
  *
  * <p>If witnesses remain, remove or demote a voter with payloads only through a joint membership ({@link MembershipChange.Transition#IMPLICIT}).
  * With a direct change, that voter may become leader meanwhile and commit its own removal with witnesses alone. They then reject all others.

@@ -9,7 +9,7 @@ import io.balsa.consensus.membership.MembershipRefusedException.Reason;
  *
  * <p>A witness stays a witness until it is removed, and a voter never becomes a witness. Otherwise, the leader could apply the change
  * earlier than the node itself. The node would then store entries without payloads, treat them as complete, and become a candidate with
- * them. A removed node can return with the other kind only with an empty log, and should get a new id.
+ * them. A removed node can return as the other kind of member only with an empty log, and should get a new id.
  *
  * <p>Threading: stateless.
  */

@@ -383,7 +383,7 @@ public final class Progress {
         heartbeatOwed = true;
     }
 
-    /** Returns whether a heartbeat must be sent, because of the time or because no append contained the read round. */
+    /** Returns whether a heartbeat must be sent, because it is due or because no append contained the read round. */
     public boolean needsHeartbeat(final long readRound) {
         return heartbeatOwed || sentReadRound < readRound;
     }

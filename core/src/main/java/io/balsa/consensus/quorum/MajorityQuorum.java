@@ -23,7 +23,7 @@ public final class MajorityQuorum {
     /**
      * Returns the highest index that a majority has reached, or {@link Long#MAX_VALUE} if there are no voters.
      *
-     * <p>This is the lower median: of all sorted values, the highest one for which a majority is equal or higher. For the usual numbers of
+     * <p>This is the lower median: the highest value that a majority of the values reaches or exceeds. For the usual numbers of
      * voters, it is found with a fixed sequence of minimum and maximum operations. For other numbers, the values are sorted.
      *
      * @param indexes one index per voter from position 0 on, not negative, 0 if not known; the method may change the order

@@ -7,7 +7,7 @@ import io.balsa.consensus.membership.Membership;
  * or a data centre, does not lose committed entries. This condition is checked in addition to a majority.
  *
  * <p>Voters without a zone and witnesses, which store no payloads, do not count. If the voters of one half of the membership are in fewer
- * than two zones, there is no condition for that half, because it could never be fulfilled.
+ * than two zones, there is no condition for that half. Such a condition could never be met.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */

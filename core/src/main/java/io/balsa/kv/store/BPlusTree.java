@@ -173,8 +173,7 @@ public final class BPlusTree implements AutoCloseable {
     }
 
     /**
-     * Sets the value of the key that {@link #seek} was called with. If the old value is in a chain, this chain is not freed: it is the
-     * caller's now.
+     * Sets the value of the key that {@link #seek} was called with. If the old value is in a chain, this chain is not freed: the caller now owns it.
      */
     void set(
             final DirectBuffer key,
@@ -272,7 +271,7 @@ public final class BPlusTree implements AutoCloseable {
         }
     }
 
-    /** Removes the current entry, which must exist. If its value is in a chain, this chain is not freed: it is the caller's now. */
+    /** Removes the current entry, which must exist. If its value is in a chain, this chain is not freed: the caller now owns it. */
     void take() {
         versionSum -= version();
         SlottedPage.remove(writableLeaf(), path.slot());

@@ -250,7 +250,7 @@ final class ChangeLog {
         return ChangeLayout.previous(pageOf(place), offsetOf(place));
     }
 
-    /** Sets the chain of a change and of the changes of its key directly before it, as far as they share their values with the next one. */
+    /** Sets the chain of a change and of the changes of its key directly before it, as long as each shares its value with the next change. */
     void shareChain(final long last, final int chain) {
         long place = last;
         while (isHeld(place) && ChangeLayout.has(pageOf(place), offsetOf(place), ChangeLayout.SHARES_VALUE)) {

@@ -81,7 +81,7 @@ public final class RecordCursor {
     }
 
     /**
-     * Counts the records from the current one on whose keys are less than a bound, and leaves the position undefined. A bound of length 0 is
+     * Counts the records from the current one up to a bound, exclusive. The position is then undefined. A bound of length 0 is
      * greater than all keys.
      */
     public long countTo(final DirectBuffer end, final int offset, final int length) {

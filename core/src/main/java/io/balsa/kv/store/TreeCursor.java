@@ -91,7 +91,7 @@ public final class TreeCursor {
     }
 
     /**
-     * Counts the entries from the current one on whose keys are less than a bound, and moves to the first other entry. Reads one key per
+     * Counts the entries from the current one up to a bound, exclusive, and moves to the first entry after them. Reads one key per
      * page instead of all.
      *
      * @param length length of the bound in bytes; 0 means no bound

@@ -6,8 +6,8 @@
  * the prefix that all keys of the page share. So a binary search rarely has to read the keys themselves.
  *
  * <p>Pages refer to each other only by number, so a page can be copied or moved unchanged. A page that is less than half full is merged
- * with a neighbour if both together fill at most three quarters of a page. Freed pages are reused before new memory is allocated. So
- * the largest contents so far limit the memory, whatever the order of puts and deletes.
+ * with a neighbour if both together fill at most three quarters of a page. Freed pages are reused before new memory is allocated. So the
+ * memory depends only on the largest size of the contents so far, and not on the order of puts and deletes.
  *
  * <pre>
  *   RevisionStore     the current records, and the history of changes

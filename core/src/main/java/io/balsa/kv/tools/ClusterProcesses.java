@@ -273,7 +273,7 @@ public final class ClusterProcesses implements AutoCloseable {
         node.start();
     }
 
-    /** Checks the settings of a node, and writes the paths in them anew, because the folder may have been moved or copied. */
+    /** Checks the settings of a node, and updates the paths in them, because the folder may have been moved or copied. */
     private void rewriteSettings(final NodeProcess node) {
         if (joined != null) {
             // Its settings may change its address, so they were taken over before this object was created.

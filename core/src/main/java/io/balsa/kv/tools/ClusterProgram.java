@@ -268,7 +268,7 @@ public final class ClusterProgram {
      * Finds the cluster of a {@code --dir} option.
      *
      * @param folder null when the option was not given
-     * @throws ClusterException when there is none, or its folder is a copy of that of a running cluster
+     * @throws ClusterException when there is none, or its folder is a copy of a running cluster's folder
      */
     static ClusterProcesses findCluster(final @Nullable Path folder) {
         final Path place = folder(folder);

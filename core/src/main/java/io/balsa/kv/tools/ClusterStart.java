@@ -31,7 +31,7 @@ final class ClusterStart {
     }
 
     /**
-     * Starts all nodes. What is null stays as the cluster had it, or gets a default.
+     * Starts all nodes. For a null argument, the cluster keeps its earlier value or gets a default.
      *
      * @param tls true to encrypt all connections
      * @param etcd true to serve clients of etcd

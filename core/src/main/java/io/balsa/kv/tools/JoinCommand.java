@@ -109,7 +109,7 @@ final class JoinCommand implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    /** A repeated command starts the stored settings, and must not seem to change them. */
+    /** A repeated command uses the stored settings, so it must not accept different ones. */
     private void requireSameSettings(final JoinedNode joined) {
         final Properties given = givenSettings();
         if (nodeId != 0) {

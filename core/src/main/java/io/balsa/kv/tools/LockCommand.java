@@ -76,7 +76,7 @@ final class LockCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the program and its arguments, without the {@code --} that may stand before them. */
+    /** Returns the program and its arguments, without the {@code --} that may precede them. */
     private List<String> command() {
         final List<String> words = program.subList(program.get(0).equals("--") ? 1 : 0, program.size());
         if (words.isEmpty()) {
@@ -89,7 +89,7 @@ final class LockCommand implements Callable<Integer> {
         return words;
     }
 
-    /** Waits for the program and returns its exit code. It must not outlive the lock, because the next holder would run beside it. */
+    /** Waits for the program and returns its exit code. It must not outlive the lock, because the next holder would run at the same time. */
     private int hold(final KvLock lock, final Process process) throws InterruptedException {
         final Thread onSignal = new Thread(
                 () -> {

@@ -28,7 +28,7 @@ final class NodesElsewhere {
     }
 
     /**
-     * Checks that the folder is not a copy of that of a running cluster. A command could otherwise change the wrong cluster.
+     * Checks that the folder is not a copy of a running cluster's folder. A command could otherwise change the wrong cluster.
      *
      * @throws ClusterException if it is one
      */

@@ -7,7 +7,7 @@ import picocli.CommandLine;
 /** Converts the value of the option {@code --read}. */
 final class ReadModeOption implements CommandLine.ITypeConverter<ReadMode> {
     static final String DESCRIPTION =
-            "How new the answer must be: linearizable (default), lease, local, or a highest age in ms. local needs no"
+            "How new the answer must be: linearizable (default), lease, local, or a maximum age in ms. local needs no"
                     + " leader.";
 
     @Override

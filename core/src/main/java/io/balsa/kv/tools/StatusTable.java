@@ -104,7 +104,7 @@ final class StatusTable {
                 : "Replace these nodes, because most others agree: nodes=" + wrong;
     }
 
-    /** Returns which nodes are too old for the commands in force, or keep the others from a new version, if any. */
+    /** Returns which nodes are too old for the active command version, or prevent a new version. */
     private List<String> versions() {
         final int inForce = highest(StatusReport::commandVersion);
         final int newest = highest(StatusReport::newestCommandVersion);
@@ -115,7 +115,7 @@ final class StatusTable {
             return List.of(
                     "",
                     "Version " + inForce
-                            + " of commands is in force. These nodes are too old for it. Start them with the"
+                            + " of commands is active. These nodes are too old for it. Start them with the"
                             + " release that the others run: nodes=" + tooOld);
         }
         final boolean hasLeader = highest(StatusReport::leaderId) != 0;
@@ -123,7 +123,7 @@ final class StatusTable {
             return List.of(
                     "",
                     "Version " + newest
-                            + " of commands is not in force yet. These nodes are down, run an older release, or are"
+                            + " of commands is not active yet. These nodes are down, run an older release, or are"
                             + " held by max.command.version or peer.version: nodes=" + holding);
         }
         return List.of();

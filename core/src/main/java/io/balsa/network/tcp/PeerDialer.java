@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  *     +------------+-------------+-------------+--------------+   failed, refused, timed out, lost
  * </pre>
  *
- * <p>Only the node with the higher id sends a Hello. A node that announces its address also sends Introductions while it has no connection:
- * instead of a Hello if it has the lower id, and otherwise directly before each Hello. The member can then connect, or accept the Hello.
- * So a member that has lost its disk hears of this node with the first attempt that reaches it.
+ * <p>Only the node with the higher id sends a Hello. A node that announces its address also sends Introductions while it has no connection.
+ * If it has the lower id, it sends one instead of a Hello. Otherwise it sends one directly before each Hello. The member can then connect,
+ * or accept the Hello. So a member that has lost its disk hears of this node with the first attempt that reaches it.
  *
  * <p>Threading: the transport's thread.
  */

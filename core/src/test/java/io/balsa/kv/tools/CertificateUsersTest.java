@@ -114,7 +114,7 @@ class CertificateUsersTest {
     }
 
     @Test
-    void shouldKeepOtherClientsOutOfASessionAlsoAfterASnapshot() {
+    void shouldKeepOtherClientsOutOfASessionEvenAfterASnapshot() {
         final NodeConfig.Builder config = config(TlsMode.OPTIONAL);
         start(config);
         final long sessionId = connect(tls("ann")).openSession();

@@ -18,7 +18,7 @@ class EntryTextTest {
     private final EntryText text = new EntryText();
 
     @Test
-    void shouldNameTheVersionThatAnEntryPutsInForce() {
+    void shouldNameTheVersionThatAnEntryActivates() {
         final int length = new VersionEntryEncoder()
                 .wrapAndApplyHeader(payload, 0, new MessageHeaderEncoder())
                 .commandVersion(3)

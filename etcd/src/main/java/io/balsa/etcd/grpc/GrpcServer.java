@@ -12,7 +12,7 @@ import java.util.function.Function;
  *
  * <p>The memory for messages is limited. If it is used up, long requests are rejected, and answers wait unless their
  * clients accept them at once. When half of it is used,
- * {@link #sweep} ends the calls that hold memory while their clients stand still.
+ * {@link #sweep} ends the calls that hold memory while their clients make no progress.
  *
  * <p>Threading: any thread.
  */
@@ -28,7 +28,7 @@ public final class GrpcServer {
     final MessageRoom requests;
     final MessageRoom answers;
 
-    /** Unary answers cannot wait for room. In a common room, they could take all of it from the streams. */
+    /** Unary answers cannot wait for room. With a shared limit, they could leave no memory for the streams. */
     final MessageRoom unaryAnswers;
 
     final Function<GrpcStream, GrpcStream.Listener> calls;
@@ -56,7 +56,7 @@ public final class GrpcServer {
         channel.pipeline().addLast(new GrpcConnection(this, channel));
     }
 
-    /** If memory is scarce, ends the calls that hold some and have not moved for five sweeps. Call it about once a second. */
+    /** If memory is scarce, ends the calls that hold memory and have made no progress for five sweeps. Call it about once a second. */
     public void sweep() {
         // Streams that found no room wait for this event, too.
         if (answers.takeWasFull() || answers.isScarce() || unaryAnswers.isScarce() || requests.isScarce()) {

@@ -83,7 +83,7 @@ public final class GrpcStream {
 
     private boolean isStarted;
 
-    /** Sweeps that have found the stream in the way since it last moved. */
+    /** Number of sweeps in which the stream held scarce memory, since its last progress. */
     private int stillSweeps;
 
     private boolean isLongWaitExpected;
@@ -137,7 +137,7 @@ public final class GrpcStream {
     }
 
     /**
-     * Declares that the call may last for any time, and does not keep a long request in memory. It then ends at the deadline of its client.
+     * Declares that the call may last for an unlimited time, and does not keep a long request in memory. It then ends at the deadline of its client.
      * Other calls end soon anyway, and save the cost of a timer. Call it at most once, on the thread of the connection.
      *
      * @throws io.grpc.StatusRuntimeException if the deadline is malformed
@@ -230,7 +230,7 @@ public final class GrpcStream {
         }
     }
 
-    /** Returns how many bytes the stream has and its client accepts; 0 or less for none. */
+    /** Returns how many of the waiting bytes the client accepts now; 0 or less for none. */
     long sendableBytes() {
         return Math.min(queuedBytes, windowBytes());
     }

@@ -91,7 +91,7 @@ final class MessageAssembler {
         messageBytes = 0;
     }
 
-    /** Memory grows with the bytes that have come, so that a length alone cannot use it up. */
+    /** Memory grows with the bytes that have come, so that a client cannot exhaust it by sending only a length. */
     private void grow(final int capacity, final boolean isCounted) {
         if (isCounted) {
             if (server.requests.isFull()) {
