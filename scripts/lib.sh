@@ -214,6 +214,14 @@ build_tests() {
   TEST_CLASSPATH=$(cat "$BALSA_HOME/$1/target/test-classpath.txt")
 }
 
+# pass_columns NAME: if the output is a terminal, adds its width to JVM_FLAGS as the system property NAME.
+pass_columns() {
+  local size
+  if [ -t 1 ] && size=$(stty size 2>/dev/null </dev/tty) && [ "${size#* }" -gt 0 ]; then
+    JVM_FLAGS="$JVM_FLAGS -D$1=${size#* }"
+  fi
+}
+
 # check_java: exits with the JVM's message if the JVM cannot start. Needed by programs whose exit code 1 is a verdict, because a JVM
 # that cannot start also exits with 1.
 check_java() {

@@ -13,6 +13,7 @@ import io.balsa.compare.environment.Environment;
 import io.balsa.compare.environment.EnvironmentReader;
 import io.balsa.compare.platform.Progress;
 import io.balsa.compare.platform.Terminal;
+import io.balsa.compare.report.Table;
 import io.balsa.compare.report.TextTables;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,9 +107,9 @@ final class TlsCommand implements Callable<Integer> {
                 EnvironmentReader.read(home, output, profile.nodes().jvmArguments());
         final RunDirectory files = RunDirectory.create(output, Instant.now(), profile.name(), environment.commit7());
         files.write(environment);
-        final String table = TextTables.render(measure(profile, kinds, files).table(outstanding));
-        System.out.print("\n" + table);
-        Files.writeString(files.path().resolve("table.txt"), table);
+        final Table table = measure(profile, kinds, files).table(outstanding);
+        System.out.print("\n" + TextTables.render(table));
+        Files.writeString(files.path().resolve("table.txt"), TextTables.render(table, Integer.MAX_VALUE));
         return 0;
     }
 

@@ -1,6 +1,7 @@
 package io.balsa.compare.report;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Renders tables as aligned text. */
 public final class TextTables {
@@ -9,25 +10,78 @@ public final class TextTables {
 
     private TextTables() {}
 
-    /** Renders the title, the column names and the rows. */
+    /** Renders a table for the terminal. Its width is in the system property {@code versus.columns}; by default, there is no limit. */
     public static String render(final Table table) {
+        return render(table, terminalWidth());
+    }
+
+    /**
+     * Renders the title, the column names and the rows. Columns that do not fit continue below, next to the names of the rows.
+     *
+     * @param width characters in a line; a single long cell can exceed it
+     */
+    public static String render(final Table table, final int width) {
         final int[] widths = widths(table);
+        final int nameCount = nameCount(table);
         final StringBuilder text = new StringBuilder(table.title()).append('\n');
-        for (int column = 0; column < widths.length; column++) {
+        int from = nameCount;
+        do {
+            int until = Math.min(from + 1, widths.length);
+            while (until < widths.length && length(widths, 0, nameCount) + length(widths, from, until + 1) <= width) {
+                until++;
+            }
+            text.append(from == nameCount ? "" : "\n");
+            appendPart(text, table, widths, from, until);
+            from = until;
+        } while (from < widths.length);
+        return text.toString();
+    }
+
+    private static int terminalWidth() {
+        return Integer.getInteger("versus.columns", Integer.MAX_VALUE);
+    }
+
+    /** Returns how many columns name a row: the first one, and those with text right after it. */
+    private static int nameCount(final Table table) {
+        int count = Math.min(1, table.columnCount());
+        while (count < table.columnCount() && table.isLeftAligned(count)) {
+            count++;
+        }
+        return count;
+    }
+
+    private static int length(final int[] widths, final int from, final int until) {
+        return IntStream.range(from, until)
+                .map(column -> GAP.length() + widths[column])
+                .sum();
+    }
+
+    /** Appends the names of the rows, and a range of the other columns. */
+    private static void appendPart(
+            final StringBuilder text, final Table table, final int[] widths, final int from, final int until) {
+        final int nameCount = nameCount(table);
+        final int[] columns = IntStream.concat(IntStream.range(0, nameCount), IntStream.range(from, until))
+                .toArray();
+        for (final int column : columns) {
             appendCell(text, table, column, table.columnName(column), widths[column]);
         }
         endLine(text);
         for (final Table.Row row : table.rows()) {
             final List<String> cells = row.cells();
-            for (int column = 0; column < cells.size(); column++) {
-                appendCell(text, table, column, cells.get(column), widths[column]);
+            if (from > nameCount && cells.size() < from) {
+                // Its remark is in an earlier part.
+                continue;
             }
-            if (!row.remark().isEmpty()) {
+            for (final int column : columns) {
+                if (column < cells.size()) {
+                    appendCell(text, table, column, cells.get(column), widths[column]);
+                }
+            }
+            if (cells.size() < until || until == widths.length) {
                 text.append(GAP).append(row.remark());
             }
             endLine(text);
         }
-        return text.toString();
     }
 
     private static int[] widths(final Table table) {
@@ -67,7 +121,7 @@ public final class TextTables {
         final StringBuilder text = new StringBuilder(head);
         int column = head.length();
         for (final String word : words) {
-            if (column > head.length() && column + 1 + word.length() > WIDTH) {
+            if (column > head.length() && column + 1 + word.length() > Math.min(WIDTH, terminalWidth())) {
                 text.append('\n').append(" ".repeat(head.length()));
                 column = head.length();
             }

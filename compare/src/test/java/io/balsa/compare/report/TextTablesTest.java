@@ -23,6 +23,36 @@ class TextTablesTest {
     }
 
     @Test
+    void shouldContinueBelowWhenTheTerminalIsNarrow() {
+        final Table table = new Table("Loads", "<name", "p50", "p99", "max", "<verdict")
+                .row("one", "1.5", "7", "200", "as fast as before")
+                .remarkRow("FAILED", "two")
+                .remarkRow("no maximum", "ten", "2", "3");
+
+        assertThat(TextTables.render(table, 16)).isEqualTo("""
+            Loads
+              name  p50  p99
+              one   1.5    7
+              two   FAILED
+              ten     2    3
+
+              name  max
+              one   200
+              ten   no maximum
+
+              name  verdict
+              one   as fast as before
+            """);
+    }
+
+    @Test
+    void shouldKeepTheRowsWholeWhenTheyHaveOnlyText() {
+        final Table table = new Table("Facts", "<fact", "<value").row("kernel", "Linux 6.1");
+
+        assertThat(TextTables.render(table, 10)).isEqualTo(TextTables.render(table, 80));
+    }
+
+    @Test
     void shouldRejectARowWhenCellsAreMissing() {
         assertThatThrownBy(() -> new Table("Loads", "a", "b").row("1"))
                 .isInstanceOf(IllegalArgumentException.class)
