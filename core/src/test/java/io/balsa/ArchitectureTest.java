@@ -234,6 +234,25 @@ class ArchitectureTest {
                 .resideInAnyPackage("picocli..", "com.fasterxml.jackson.."));
     }
 
+    /** The language of the machine must not change digits or letters. The command line sets the locale of its own process. */
+    @Test
+    void shouldNotDependOnTheLocaleOutsideTheCommandLine() {
+        check(noClasses()
+                .that()
+                .resideOutsideOfPackage(tree("kv.tools"))
+                .should()
+                .callMethod(String.class, "format", String.class, Object[].class)
+                .orShould()
+                .callMethod(String.class, "formatted", Object[].class)
+                .orShould()
+                .callMethod(String.class, "toLowerCase")
+                .orShould()
+                .callMethod(String.class, "toUpperCase")
+                .orShould()
+                .dependOnClassesThat()
+                .resideInAPackage("java.text"));
+    }
+
     private static String tree(final String name) {
         return "io.balsa." + name + "..";
     }

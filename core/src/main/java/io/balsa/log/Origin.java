@@ -1,5 +1,7 @@
 package io.balsa.log;
 
+import java.util.HexFormat;
+
 /**
  * Identifies the start of a log: a random number, and the entry that contains it. All logs of a cluster have the same origin. If two
  * differ, the cluster was started twice, for example after the data directories of a majority were emptied.
@@ -19,7 +21,7 @@ public record Origin(long number, long index, long term) {
 
     /** Returns the number of an origin as text for users. */
     public static String text(final long number) {
-        return number == 0 ? "none" : String.format("%016x", number);
+        return number == 0 ? "none" : HexFormat.of().toHexDigits(number);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.balsa.compare.platform;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.function.LongSupplier;
 
 /**
@@ -103,7 +104,11 @@ public final class Progress {
 
     private String line() {
         final double inPhase = Math.min(phaseSeconds, (clock.getAsLong() - phaseStartNs) / NS_PER_SECOND);
-        return "[%3.0f s, about %3.0f s left] %s"
-                .formatted(elapsedSeconds(), Math.max(0, leftSeconds - inPhase), phase);
+        return String.format(
+                Locale.ROOT,
+                "[%3.0f s, about %3.0f s left] %s",
+                elapsedSeconds(),
+                Math.max(0, leftSeconds - inPhase),
+                phase);
     }
 }

@@ -107,8 +107,10 @@ public final class DetectionCurve {
                             Locale.ROOT, "%.1f,%.1f", x(percent), y(line.share.applyAsDouble(answers.get(percent)))))
                     .collect(Collectors.joining(" "));
             svg.append(String.format(
+                    Locale.ROOT,
                     "<polyline points=\"%s\" fill=\"none\" stroke=\"%s\" stroke-width=\"2.5\"/>%n",
-                    points, line.colour));
+                    points,
+                    line.colour));
             text(svg, x(line.labelPercent), y(line.labelShare), "start", line.colour, line.words);
         }
         return svg.append("</svg>\n").toString();
