@@ -44,7 +44,11 @@ public final class KvText {
             case KvRequestLayout.AS_USER -> "AS USER";
             case KvRequestLayout.LOGIN -> "LOGIN " + name(loginName(request));
             case KvRequestLayout.CHANGE_RIGHTS -> "CHANGE RIGHTS";
-            case KvRequestLayout.TRANSACTION -> "TRANSACTION " + value;
+            case KvRequestLayout.TRANSACTION ->
+                "TRANSACTION "
+                        + (KvBlockCheck.isTransaction(buffer, request.valueOffset(), request.valueLength())
+                                ? KvTxnText.of(buffer, request.valueOffset())
+                                : value);
             case KvRequestLayout.COMPACT -> "COMPACT revision=" + request.argument();
             case KvRequestLayout.LIMIT_HISTORY ->
                 "LIMIT HISTORY " + KvHistory.limits(request.buffer(), request.valueOffset());
