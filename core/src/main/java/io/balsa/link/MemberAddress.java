@@ -14,6 +14,9 @@ public record MemberAddress(String host, int port) {
     /** Matches characters of no host. They are in a URL, in a member as in a node's settings, or between two addresses. */
     private static final Pattern OF_NO_HOST = Pattern.compile("[\\s;=/]");
 
+    /** Matches the form of a node's settings, which has two ports. */
+    private static final Pattern WITH_TWO_PORTS = Pattern.compile("([^:]+|\\[.*]):\\d+:\\d+");
+
     /**
      * Matches everything that Java accepts as an address without a lookup: four numbers up to 255, and texts with a colon that start like
      * an IPv6 address. For example, 10.0.0.256 is a host name.
@@ -35,6 +38,10 @@ public record MemberAddress(String host, int port) {
         final int colon = trimmed.lastIndexOf(':');
         if (colon < 1 || OF_NO_HOST.matcher(trimmed).find()) {
             throw malformed(text);
+        }
+        if (WITH_TWO_PORTS.matcher(trimmed).matches()) {
+            throw new IllegalArgumentException("not an address: \"" + text
+                    + "\"; write only the host and the client port, which is the second one");
         }
         try {
             final int port = Integer.parseInt(trimmed.substring(colon + 1));

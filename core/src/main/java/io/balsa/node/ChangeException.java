@@ -20,8 +20,17 @@ public final class ChangeException extends RuntimeException {
     /** The change was rejected. */
     static ChangeException refused(final String what, final int nodeId, final int refusal, final int leaderId) {
         return new ChangeException(
-                what + " refused: nodeId=" + nodeId + ", reason=" + Refusal.name(refusal) + ", leaderId=" + leaderId,
+                what + " refused: nodeId=" + nodeId + ", reason=" + Refusal.name(refusal) + ", leaderId=" + leaderId
+                        + advice(refusal),
                 refusal);
+    }
+
+    private static String advice(final int refusal) {
+        return switch (refusal) {
+            case Refusal.NOT_A_VOTER -> "; choose one of the voters";
+            case Refusal.NO_VOTERS -> "; add another voter first";
+            default -> "";
+        };
     }
 
     /** The change was rejected because a new voter is not connected. */

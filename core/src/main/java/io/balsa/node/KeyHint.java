@@ -13,6 +13,9 @@ public final class KeyHint {
     /** The id of a member. It is read as a key if the list of members continues on a new line without a backslash before it. */
     private static final Pattern MEMBER_ID = Pattern.compile("[0-9]+");
 
+    /** The start of a comment or a section in other formats. */
+    private static final Pattern OF_OTHER_FORMAT = Pattern.compile(";|//|\\[");
+
     private KeyHint() {}
 
     /** Returns the last part of an error message. It contains the most similar key, or all known keys if none is similar. */
@@ -20,6 +23,9 @@ public final class KeyHint {
         if (MEMBER_ID.matcher(unknown).matches()) {
             return "; this looks like a member: write all members on one line, or end each line except the last with a"
                     + " backslash";
+        }
+        if (OF_OTHER_FORMAT.matcher(unknown).lookingAt()) {
+            return "; a comment begins with #, and there are no sections";
         }
         String nearest = "";
         // If more than a third of the characters differ, the key is not similar.

@@ -9,8 +9,12 @@ import java.util.stream.Stream;
 
 /** Reads the values of settings. A bad value causes an {@link IllegalArgumentException} that names the key. */
 final class SettingText {
-    /** Matches quotes, a home directory, a URL, a variable, and a comment after the value. */
-    private static final Pattern FOR_A_SHELL = Pattern.compile("^[\"'~]|^file:|\\$[{(A-Za-z]|^%\\w+%|\\s#");
+    /**
+     * Matches quotes, a home directory, a URL, a drive of Windows, a variable, and a comment after the value. Also matches invisible characters,
+     * which come from a backslash or from a web page.
+     */
+    private static final Pattern FOR_A_SHELL =
+            Pattern.compile("^[\"'~\\u201E\\p{Pi}]|^(file|[A-Za-z]):|\\$[{(A-Za-z]|^%\\w+%|\\s#|[\\p{Cc}\\u200B]");
 
     private static final Pattern ID_LIST = Pattern.compile("\\s*\\d+\\s*(,\\s*\\d+\\s*)*");
 
@@ -53,7 +57,7 @@ final class SettingText {
         }
         if (isForAShell(value)) {
             throw new IllegalArgumentException("not a plain path: " + key + "=" + value
-                    + "; write all of it, without quotes, ~, file:, variables or a comment behind it, or "
+                    + "; write all of it, without quotes, ~, file:, a drive, variables, invisible characters or a comment behind it, or "
                     + asItStands(value) + " if earlier starts made a folder of that very name");
         }
         return PathText.parse(value);

@@ -195,7 +195,11 @@ class NodeConfigTest {
     @ValueSource(
             strings = {
                 "\"/srv/balsa\"",
+                "\u201C/srv/balsa\u201D",
                 "~/balsa",
+                "C:balsa",
+                "/srv/ba\tlsa",
+                "/srv/balsa\u200B",
                 "file:/srv/balsa",
                 "${HOME}/balsa",
                 "$HOME/balsa",

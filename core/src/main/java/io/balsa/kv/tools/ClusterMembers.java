@@ -71,7 +71,11 @@ final class ClusterMembers {
      */
     void add(final int nodeId) {
         final String address = addressOf(nodeId);
-        change(ClusterOperation.ADD_LEARNER, nodeId, "is a learner");
+        final String members = ClusterChange.send(administrator(), ClusterOperation.ADD_LEARNER, nodeId);
+        // A node that votes already remains a voter.
+        if (members.matches(".*learners=\\([^)]*\\b" + nodeId + "\\b.*")) {
+            out.println("node " + nodeId + " is a learner: " + members);
+        }
         promote(nodeId, address);
     }
 

@@ -5,6 +5,7 @@ import io.balsa.disk.PathText;
 import io.balsa.disk.StorageException;
 import io.balsa.kv.KvException;
 import io.balsa.kv.KvStatus;
+import io.balsa.node.NodeConfig;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -146,8 +147,7 @@ final class CommandLines {
         if (command.parent() != null
                 && command.findOption(ADDRESSES) == null
                 && List.of(arguments).stream().anyMatch(word -> word.startsWith(ADDRESSES))) {
-            return "; this command has no " + ADDRESSES
-                    + ", because it works only on this machine: start and stop other nodes on their own machines";
+            return "; this command has no " + ADDRESSES + insteadOfAddresses(command);
         }
         if (error instanceof UnmatchedArgumentException unmatched
                 && unmatched.getUnmatched().get(0).startsWith(ADDRESSES)
@@ -160,6 +160,12 @@ final class CommandLines {
         }
         if (error instanceof UnmatchedArgumentException unmatched) {
             final String word = unmatched.getUnmatched().get(0);
+            final String key = word.replaceAll("^--|=.*", "").replace('-', '.');
+            if (word.startsWith("--")
+                    && command.findOption("--set") != null
+                    && NodeConfig.keys().contains(key)) {
+                return "; write --set " + key + "=VALUE";
+            }
             if (!word.equals("help") && !unmatched.getSuggestions().isEmpty()) {
                 return "; did you mean " + String.join(" or ", unmatched.getSuggestions()) + "?";
             }
@@ -175,6 +181,15 @@ final class CommandLines {
         final boolean isWordTooMany = error instanceof UnmatchedArgumentException unmatched
                 && unmatched.getUnmatched().stream().noneMatch(word -> word.startsWith("-"));
         return isWordTooMany ? "; put a key or value that contains spaces in quotes" : "";
+    }
+
+    private static String insteadOfAddresses(final CommandSpec command) {
+        if (command.findOption("--until") != null) {
+            return "; for a moment, write --until or --until-index";
+        }
+        return command.findOption("--dir") == null
+                ? ", because it reads files: run it where they are"
+                : ", because it works only on this machine: start and stop other nodes on their own machines";
     }
 
     private static int onFailure(

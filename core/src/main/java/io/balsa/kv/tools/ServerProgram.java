@@ -200,7 +200,10 @@ public final class ServerProgram implements Callable<Integer> {
         try {
             return SettingsFile.read(file);
         } catch (final IOException e) {
-            throw new IllegalArgumentException("the settings cannot be read: file=" + file + ", cause=" + e, e);
+            throw new IllegalArgumentException(
+                    "the settings cannot be read: file=" + file + ", cause=" + e
+                            + "; name a file that this user may read",
+                    e);
         }
     }
 

@@ -92,7 +92,7 @@ final class PeerAcceptor implements Consumer<SelectionKey> {
                             + (address.isUnresolved() ? "unknown host" : e.getMessage()) + "; "
                             + (isTaken
                                     ? "stop the process that uses the port, or configure a free port"
-                                    : "check the node's address in the members list; it must belong to this machine, unless bind is set"),
+                                    : "check the node's address in the members list, or in advertise or bind; the address to listen on must belong to this machine"),
                     e);
         }
     }

@@ -62,6 +62,8 @@ class CommandLineTest {
                 "status --at a:1;b:2       | not an address: \"a:1;b:2\"",
                 "status --at http://a:1    | not an address: \"http://a:1\"",
                 "status --at 1=a:1:2       | not an address: \"1=a:1:2\"",
+                "get a --at a:7400:7401    | not an address: \"a:7400:7401\"; write only the host and the client port",
+                "get a --at [::1]:1:2      | write only the host and the client port",
                 "lead 0 --at localhost:1   | not a node id: nodeId=0; ids begin at 1",
                 "remove                    | Missing required parameter: 'I'",
                 "add 4                     | which node? write: add",
@@ -206,6 +208,19 @@ class CommandLineTest {
     }
 
     @Test
+    void shouldNotTalkAboutStartingNodesWhenACommandForFilesGetsAddresses() {
+        assertThat(run(LogProgram.commandLine(System.out, () -> 0), "who dir key --at a:1"))
+                .isEqualTo(2);
+        assertThat(run(BackupProgram.commandLine(System.out), "recover dir --to file --at 2026-12-24T17:30:00Z"))
+                .isEqualTo(2);
+
+        assertThat(errors.toString().lines())
+                .satisfiesExactly(
+                        who -> assertThat(who).contains("it reads files: run it where they are"),
+                        recover -> assertThat(recover).contains("for a moment, write --until or --until-index"));
+    }
+
+    @Test
     void shouldReturnAFailureWhenOutputIsLost() {
         final PrintStream full = new PrintStream(
                 new OutputStream() {
@@ -271,6 +286,11 @@ class CommandLineTest {
                 "--members x                          | not a member: \"x\"",
                 "--data-dir d --cluster-id 1 --node-id 1 --members 1=h:1:2 --set max.response.bytes=4127 "
                         + "| max.response.bytes=4127; use at least 4128",
+                "--advertise h:1:2                    | write --set advertise=VALUE",
+                "--archive-dir=d                      | write --set archive.dir=VALUE",
+                "--config /nonexistent                | name a file that this user may read",
+                "--set ;=comment                      | a comment begins with #, and there are no sections",
+                "--set [node]=                        | a comment begins with #, and there are no sections",
                 "--verbose                            | Unknown option: '--verbose'",
             })
     void shouldPrintOneLineAndReturnTwoWhenServerSettingsAreInvalid(final String line, final String expected) {

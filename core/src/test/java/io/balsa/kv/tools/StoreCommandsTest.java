@@ -106,6 +106,20 @@ class StoreCommandsTest {
         }
     }
 
+    @Test
+    void shouldTellTheTruthWhenAChangeOfTheClusterHasNoEffect() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
+            addresses = nodes.clientAddresses();
+            Spin.until(() -> run("put", "city", "Lisbon").startsWith("0 OK"));
+
+            assertThat(run("add", "1")).isEqualTo("0 node 1 votes: voters=(1)\n");
+            assertThat(run("lead", "8"))
+                    .startsWith("1 cluster lead: leadership transfer to node 8 refused")
+                    .endsWith("; choose one of the voters\n");
+            assertThat(run("remove", "1")).startsWith("1 ").endsWith("; add another voter first\n");
+        }
+    }
+
     /** Otherwise, one record looks like two, and a script misreads them. */
     @Test
     void shouldPrintOneLinePerRecordWhenItContainsLineEnds() {

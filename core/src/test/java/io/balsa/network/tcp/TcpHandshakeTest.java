@@ -366,7 +366,7 @@ class TcpHandshakeTest {
     void shouldExplainWhatToDoWhenTheAddressIsNotOnThisMachine() {
         assertThatThrownBy(() -> TcpNode.bind(new InetSocketAddress("192.0.2.1", 7001)))
                 .isInstanceOf(TransportException.class)
-                .hasMessageContaining("it must belong to this machine");
+                .hasMessageContaining("the address to listen on must belong to this machine");
     }
 
     @Test
@@ -374,7 +374,7 @@ class TcpHandshakeTest {
         assertThatThrownBy(() -> TcpNode.bind(InetSocketAddress.createUnresolved("nowhere.invalid", 7001)))
                 .isInstanceOf(TransportException.class)
                 .hasMessageContaining("reason=unknown host")
-                .hasMessageContaining("check the node's address in the members list");
+                .hasMessageContaining("check the node's address in the members list, or in advertise or bind");
     }
 
     @Test
