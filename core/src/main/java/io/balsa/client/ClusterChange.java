@@ -30,7 +30,8 @@ public final class ClusterChange {
      * @throws IndeterminateOutcomeException if the change may or may not take effect, for example if an answer was lost and the repetition
      *     is rejected
      * @throws ConnectionRefusedException if a node rejects this client, for example because it belongs to another cluster
-     * @throws ClientException if the leader rejected the change; the message has the reason: nothing changed
+     * @throws ClientException if the leader rejected the change; the message has the reason. The voters are unchanged, but a rejected
+     *     new voter may stay a learner
      */
     public static String send(final ClientConfig config, final ClusterOperation operation, final int nodeId) {
         if (nodeId < 1) {
