@@ -58,9 +58,10 @@ final class KvAccess {
             return KvStatus.OK;
         }
         if (!hasToken) {
-            return request.operation() == KvRequestLayout.LOGIN || request.operation() == KvRequestLayout.SALT
-                    ? KvStatus.OK
-                    : admit(certified);
+            return switch (request.operation()) {
+                case KvRequestLayout.LOGIN, KvRequestLayout.SALT, KvRequestLayout.ALARMS -> KvStatus.OK;
+                default -> admit(certified);
+            };
         }
         final byte[] token = new byte[request.keyLength()];
         request.buffer().getBytes(request.keyOffset(), token);

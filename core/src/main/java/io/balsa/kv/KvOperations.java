@@ -16,6 +16,7 @@ final class KvOperations {
     private final KvTransactions transactions;
     private final KvLeases leases;
     private final KvAccess access;
+    private final KvAlarms alarms;
 
     KvOperations(
             final KvRequest request,
@@ -24,7 +25,8 @@ final class KvOperations {
             final KvRevisions revisions,
             final KvTransactions transactions,
             final KvLeases leases,
-            final KvAccess access) {
+            final KvAccess access,
+            final KvAlarms alarms) {
         this.request = request;
         this.keys = keys;
         this.scan = scan;
@@ -32,10 +34,15 @@ final class KvOperations {
         this.transactions = transactions;
         this.leases = leases;
         this.access = access;
+        this.alarms = alarms;
     }
 
     /** Executes the current request, which is a valid command. */
     void execute(final CommittedCommand command, final ResponseWriter response) {
+        if (alarms.isRaised() && needsSpace()) {
+            KvKeys.answer(response, KvStatus.ALARM, 0, 0, 0);
+            return;
+        }
         switch (request.operation()) {
             case KvRequestLayout.PUT, KvRequestLayout.COMPARE_VERSION, KvRequestLayout.COMPARE_VALUE ->
                 keys.put(command.index(), response);
@@ -51,8 +58,23 @@ final class KvOperations {
             case KvRequestLayout.LEASE_RENEW -> leases.renew(request, response);
             case KvRequestLayout.LOGIN -> access.login(command.timeMs(), response);
             case KvRequestLayout.CHANGE_RIGHTS -> access.change(response);
+            case KvRequestLayout.RAISE_ALARM -> alarms.raise(request.argument(), response);
+            case KvRequestLayout.DISARM_ALARM -> alarms.disarm(request.argument(), response);
             default -> KvKeys.answer(response, KvStatus.UNSUPPORTED, 0, 0, 0);
         }
+    }
+
+    private boolean needsSpace() {
+        return switch (request.operation()) {
+            case KvRequestLayout.PUT,
+                    KvRequestLayout.COMPARE_VERSION,
+                    KvRequestLayout.COMPARE_VALUE,
+                    KvRequestLayout.APPEND,
+                    KvRequestLayout.LEASE_GRANT -> true;
+            case KvRequestLayout.TRANSACTION ->
+                transactions.has(KvItemLayout.PUT, request.buffer(), request.valueOffset());
+            default -> false;
+        };
     }
 
     /** Answers the current request, which is a valid query. */
@@ -68,6 +90,7 @@ final class KvOperations {
             case KvRequestLayout.LEASES -> leases.list(request, response);
             case KvRequestLayout.SALT -> access.salt(response);
             case KvRequestLayout.RIGHTS -> access.describe(response);
+            case KvRequestLayout.ALARMS -> alarms.list(response);
             default -> KvKeys.answer(response, KvStatus.UNSUPPORTED);
         }
     }

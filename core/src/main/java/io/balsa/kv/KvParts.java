@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** A store and the classes that work on it. A snapshot replaces all of them together. Threading: the state machine's thread. */
 final class KvParts {
     final RevisionStore store = new RevisionStore();
+    final KvAlarms alarms = new KvAlarms(store);
     final KvTransactions transactions;
     final KvLeases leases;
     final KvAccess access;
@@ -25,6 +26,7 @@ final class KvParts {
                 new KvRevisions(store, request, reads),
                 transactions,
                 leases,
-                access);
+                access,
+                alarms);
     }
 }

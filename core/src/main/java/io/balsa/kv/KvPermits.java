@@ -45,7 +45,11 @@ final class KvPermits {
                 rights.allows(user, range(item.wrap(request.buffer(), request.valueOffset())), false);
             case KvRequestLayout.LEASE_REVOKE -> ownsLease(rights, user, request.argument(), true);
             case KvRequestLayout.LEASE -> ownsLease(rights, user, request.argument(), false);
-            case KvRequestLayout.LIMIT_HISTORY, KvRequestLayout.CHANGE_RIGHTS, KvRequestLayout.RIGHTS -> false;
+            case KvRequestLayout.LIMIT_HISTORY,
+                    KvRequestLayout.CHANGE_RIGHTS,
+                    KvRequestLayout.RIGHTS,
+                    KvRequestLayout.RAISE_ALARM,
+                    KvRequestLayout.DISARM_ALARM -> false;
             default -> true;
         };
     }

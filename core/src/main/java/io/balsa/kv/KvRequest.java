@@ -62,8 +62,10 @@ final class KvRequest {
                 check(length, valueLength == 0 && argument >= 0 && argument <= MAX_VALUE_LENGTH);
             case KvRequestLayout.SCAN -> checkScan(length);
             case KvRequestLayout.TRANSACTION, KvRequestLayout.READ, KvRequestLayout.CHANGES -> checkItems(length);
-            case KvRequestLayout.COMPACT -> check(length, keyLength == 0 && valueLength == 0);
-            case KvRequestLayout.STATE -> check(length, keyLength == 0 && valueLength == 0 && argument == 0);
+            case KvRequestLayout.COMPACT, KvRequestLayout.RAISE_ALARM, KvRequestLayout.DISARM_ALARM ->
+                check(length, keyLength == 0 && valueLength == 0);
+            case KvRequestLayout.STATE, KvRequestLayout.ALARMS ->
+                check(length, keyLength == 0 && valueLength == 0 && argument == 0);
             case KvRequestLayout.LEASE_GRANT -> check(length, keyLength == 0 && valueLength == Long.BYTES);
             case KvRequestLayout.LEASE_REVOKE -> check(length, keyLength == 0 && valueLength == 0);
             case KvRequestLayout.LEASE_RENEW -> check(length, keyLength == 0 && valueLength % Long.BYTES == 0);

@@ -38,6 +38,7 @@ import org.agrona.MutableDirectBuffer;
  *   LOGIN, SALT: see {@link KvLogin}
  *   CHANGE_RIGHTS         -            new rights           number of changes before          -
  *   RIGHTS     (query)    -            -                    0                                 -
+ *   RAISE_ALARM, DISARM_ALARM, ALARMS: see {@link KvAlarmLayout}
  * </pre>
  *
  * <p>All fields are little endian. Keys are 1 to {@link #MAX_KEY_LENGTH} bytes; a prefix may be empty. Values are 0 to
@@ -50,11 +51,13 @@ public final class KvRequestLayout {
     /** Version of this layout. */
     public static final int FORMAT = 1;
     /** Newest version of the store's commands; see {@link io.balsa.statemachine.StateMachine#commandVersion}. */
-    public static final int COMMAND_VERSION = 3;
+    public static final int COMMAND_VERSION = 4;
     /** First version of the commands in which changes have revisions. */
     static final int REVISIONS_SINCE = 2;
     /** First version of the commands in which the user of a session has rights. */
     static final int SESSION_USERS_SINCE = 3;
+    /** First version of the commands in which clients can raise alarms. */
+    static final int ALARMS_SINCE = 4;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
     /** Maximum length of a key in bytes. */
@@ -112,6 +115,12 @@ public final class KvRequestLayout {
     public static final int RIGHTS = 24;
     /** Replaces the users and their rights. */
     public static final int CHANGE_RIGHTS = 25;
+    /** Raises the alarm of a member. */
+    public static final int RAISE_ALARM = 26;
+    /** Ends the alarm of a member. */
+    public static final int DISARM_ALARM = 27;
+    /** Returns the members with an alarm. */
+    public static final int ALARMS = 28;
 
     /** Bit in the argument of {@link #SCAN} that omits the values. */
     public static final long SCAN_KEYS_ONLY = 1L << 31;
@@ -135,6 +144,7 @@ public final class KvRequestLayout {
         return switch (operation) {
             case PUT, DELETE, COMPARE_VERSION, COMPARE_VALUE, APPEND, GET, SCAN -> 0;
             case DELETE_IF_VERSION, DELETE_IF_VALUE -> 1;
+            case RAISE_ALARM, DISARM_ALARM, ALARMS -> ALARMS_SINCE;
             default -> REVISIONS_SINCE;
         };
     }

@@ -68,6 +68,9 @@ public final class KvResponses {
                     case TOO_MANY_KEYS ->
                         "a transaction cannot delete more than " + KvDelete.MAX_KEYS
                                 + " keys; nothing was changed: delete them in several transactions";
+                    case ALARM ->
+                        "a client has raised an alarm, so the store accepts no puts and no new leases; to end it, run:"
+                                + " etcdctl alarm disarm";
                     default -> "the store rejected the request: status=" + status;
                 };
         return new KvException(status, revision, message);

@@ -130,6 +130,7 @@ public final class KvStateMachine implements TimedStateMachine {
                     KvRequestLayout.LEASE_REVOKE,
                     KvRequestLayout.LEASE_RENEW,
                     KvRequestLayout.LIMIT_HISTORY,
+                    KvRequestLayout.DISARM_ALARM,
                     KvRequestLayout.LOGIN -> true;
             case KvRequestLayout.TRANSACTION ->
                 (!has(KvItemLayout.PUT, command) || hasRoom(pendingBytes + length))
@@ -267,6 +268,7 @@ public final class KvStateMachine implements TimedStateMachine {
         parts = new KvParts(request, timers);
         StoreLoader.load(source, parts.store, KvRequestLayout.MAX_KEY_LENGTH, KvRequestLayout.MAX_VALUE_LENGTH);
         parts.access.reload();
+        parts.alarms.reload();
         publish();
     }
 

@@ -33,7 +33,9 @@ public enum KvStatus {
     /** The user may not do this; nothing was changed. */
     PERMISSION_DENIED(14),
     /** The ranges to delete contain more than {@link KvDelete#MAX_KEYS} keys; nothing was changed. */
-    TOO_MANY_KEYS(15);
+    TOO_MANY_KEYS(15),
+    /** A client has raised an alarm, see {@link KvAlarmLayout}; nothing was changed. */
+    ALARM(16);
 
     private static final KvStatus[] BY_CODE = values();
 

@@ -49,6 +49,8 @@ public final class KvText {
                         + (KvBlockCheck.isTransaction(buffer, request.valueOffset(), request.valueLength())
                                 ? KvTxnText.of(buffer, request.valueOffset())
                                 : value);
+            case KvRequestLayout.RAISE_ALARM -> "RAISE ALARM member=" + request.argument();
+            case KvRequestLayout.DISARM_ALARM -> "DISARM ALARM member=" + request.argument();
             case KvRequestLayout.COMPACT -> "COMPACT revision=" + request.argument();
             case KvRequestLayout.LIMIT_HISTORY ->
                 "LIMIT HISTORY " + KvHistory.limits(request.buffer(), request.valueOffset());

@@ -11,6 +11,7 @@
  *     KvReads        reads of ranges, also at earlier revisions
  *     KvChangeFeed   changes since a revision
  *     KvAccess       users, their tokens, and what their roles permit (KvRights)
+ *     KvAlarms       alarms that clients have raised
  *     store/         the off-heap trees and the history
  *     KvRequest*     layout, encoder and validated view of requests
  *     KvResponse*    layout of responses

@@ -82,6 +82,7 @@ enum EtcdError {
             case INVALID_TOKEN -> INVALID_AUTH_TOKEN.status;
             case WRONG_PASSWORD -> AUTH_FAILED.status;
             case PERMISSION_DENIED -> PERMISSION_DENIED.status;
+            case ALARM -> NO_SPACE.status;
             case VALUE_TOO_LARGE -> REQUEST_TOO_LARGE.status;
             case TOO_MANY_KEYS -> Status.INVALID_ARGUMENT.withDescription("balsa: " + rejection.getMessage());
             default ->

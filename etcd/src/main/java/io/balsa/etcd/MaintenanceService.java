@@ -1,10 +1,8 @@
 package io.balsa.etcd;
 
 import io.balsa.client.ReadMode;
-import io.balsa.etcd.MaintenanceMessages.AlarmMember;
 import io.balsa.etcd.MaintenanceMessages.AlarmRequest;
 import io.balsa.etcd.MaintenanceMessages.AlarmResponse;
-import io.balsa.etcd.MaintenanceMessages.AlarmType;
 import io.balsa.etcd.MaintenanceMessages.DefragmentRequest;
 import io.balsa.etcd.MaintenanceMessages.DefragmentResponse;
 import io.balsa.etcd.MaintenanceMessages.HashKvRequest;
@@ -21,7 +19,6 @@ import io.balsa.kv.KvState;
 import io.balsa.node.NodeStatus;
 import io.balsa.node.RaftNode;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -39,6 +36,7 @@ final class MaintenanceService {
     private final Headers headers;
     private final ClusterService cluster;
     private final Executor executor;
+    private final Alarms alarms;
 
     /** @param executor runs what blocks */
     MaintenanceService(
@@ -52,6 +50,7 @@ final class MaintenanceService {
         this.headers = headers;
         this.cluster = cluster;
         this.executor = executor;
+        alarms = new Alarms(node, store, headers);
     }
 
     List<ApiMethod<?, ?>> methods() {
@@ -67,7 +66,7 @@ final class MaintenanceService {
                         PATH + "alarm",
                         AlarmRequest.class,
                         AlarmResponse.class,
-                        (call, request) -> alarms(request)),
+                        (call, request) -> alarms.execute(call.token(), request)),
                 ApiMethod.unary(
                         NAME + "Defragment",
                         PATH + "defragment",
@@ -135,23 +134,5 @@ final class MaintenanceService {
                         : List.of(),
                 state.usedBytes(),
                 status.membership().isLearner(node.config().nodeId()));
-    }
-
-    /** Returns the current alarms. They end with their cause, so there is nothing to activate or deactivate. */
-    private CompletableFuture<AlarmResponse> alarms(final AlarmRequest request) {
-        if (request.action() == MaintenanceMessages.AlarmAction.ACTIVATE) {
-            throw Status.UNIMPLEMENTED
-                    .withDescription("balsa: a client cannot raise an alarm; an alarm starts and ends with its cause")
-                    .asRuntimeException();
-        }
-        return state().thenApply(this::alarms);
-    }
-
-    private AlarmResponse alarms(final KvState state) {
-        return new AlarmResponse(
-                headers.at(state.revision()),
-                node.status().rejectsWrites()
-                        ? List.of(new AlarmMember(node.config().nodeId(), AlarmType.NOSPACE))
-                        : List.of());
     }
 }

@@ -187,11 +187,37 @@ final class GatewayTest {
                     .isEqualTo("400 {\"error\":\"etcdserver: key is not provided\",\"message\":\"etcdserver: key is not"
                             + " provided\",\"code\":3}");
             assertThat(post(node, "kv/range", "[")).startsWith("400 ");
-            assertThat(post(node, "maintenance/alarm", "{\"action\":\"ACTIVATE\",\"alarm\":\"NOSPACE\"}"))
-                    .contains("a client cannot raise an alarm");
             assertThat(post(node, "nothing", "{}")).startsWith("404 ");
             assertThat(send(HttpRequest.newBuilder(uri(node, "/health")).build()))
                     .isEqualTo("200 {\"health\":\"true\",\"reason\":\"\"}");
+        }
+    }
+
+    @Test
+    void shouldRejectPutsOnAllNodesUntilAnAlarmIsDisarmed() throws Exception {
+        final String path = "maintenance/alarm";
+        final String alarm = "\"memberID\":\"7\",\"alarm\":\"NOSPACE\"}";
+        final String answer = "\"alarms\":[{" + alarm + "]}";
+        final String put = "{\"key\":\"YQ==\"}";
+        final List<GatewayNode> nodes = GatewayNode.cluster(folder, 3);
+        try {
+            final GatewayNode first = nodes.get(0);
+            assertThat(post(first, path, "{\"action\":\"ACTIVATE\",\"alarm\":\"CORRUPT\"}"))
+                    .contains("only NOSPACE is possible");
+            assertThat(post(first, path, "{\"action\":\"ACTIVATE\"," + alarm)).endsWith(answer);
+            for (final GatewayNode node : nodes) {
+                assertThat(post(node, path, "{}")).endsWith(answer);
+                assertThat(post(node, "kv/put", put)).contains("etcdserver: mvcc: database space exceeded");
+            }
+
+            final String disarm = "{\"action\":\"DEACTIVATE\"," + alarm;
+            assertThat(post(nodes.get(1), path, disarm)).endsWith(answer);
+
+            assertThat(post(first, path, disarm)).startsWith("200 ").doesNotContain("alarms");
+            assertThat(post(first, path, "{}")).startsWith("200 ").doesNotContain("alarms");
+            assertThat(post(first, "kv/put", put)).startsWith("200 ");
+        } finally {
+            CloseHelper.closeAll(nodes);
         }
     }
 
