@@ -45,6 +45,9 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     /** Whether queries now go to a different node than before, which may have smaller limits or an older release. */
     private boolean isWayNew;
 
+    /** Whether the last attempt to send has ended at the {@link QueryWindow}. */
+    private boolean isHeldBack;
+
     QueryRequests(
             final ClientConfig config,
             final ClusterIdentity cluster,
@@ -131,7 +134,6 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         if (isWayNew) {
             adaptToNode();
         }
-        final boolean isHeldBack = isWindowFull();
         while (requests.size() > 0 && nowNs - requests.oldestDeadlineNs() >= 0) {
             final long sequence = requests.oldest();
             final boolean hadNoNode = !isHeldBack && !requests.isInDoubt(sequence);
@@ -143,6 +145,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     void flush(final long currentNs) {
         nowNs = currentNs;
         final MemberConnection way = way();
+        isHeldBack = false;
         if (way == null || isWayNew) {
             return;
         }
@@ -153,11 +156,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
                 owed += count;
             }
             way.flush(nowNs);
-        } while (way.isUp() && way.sendBuffer().isEmpty() && requests.unsentBytes() > 0 && !isWindowFull());
-    }
-
-    private boolean isWindowFull() {
-        return requests.sentCount() >= window.size();
+            isHeldBack = requests.sentCount() >= window.size();
+        } while (way.isUp() && way.sendBuffer().isEmpty() && requests.unsentBytes() > 0 && !isHeldBack);
     }
 
     /** Returns how long the client may wait for an event before it must call {@link #poll} again, at most {@code mostNs}. */

@@ -53,7 +53,7 @@ final class GatewayLocalPort implements LocalPort {
         // After a fatal error, the node accepts no clients. They leave and try again, until the application closes the
         // node.
         arrived.removeIf(LocalLink::isAbandoned);
-        final LocalLink link = LocalLink.create(wakeClient, this::signal);
+        final LocalLink link = LocalLink.create(config.maxResponseBytes(), wakeClient, this::signal);
         final LocalLink nodeSide = link.otherSide();
         arrived.add(nodeSide);
         signal();

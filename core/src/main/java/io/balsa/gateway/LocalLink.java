@@ -10,8 +10,10 @@ import java.nio.channels.SelectionKey;
  * <p>Threading: one owner for each side.
  */
 final class LocalLink implements Link {
-    /** Size of a pipe: enough for a batch of several hundred short commands. Longer data is transferred in pieces. */
+    /** Least size of a pipe: enough for a batch of several hundred short commands. Longer data is transferred in pieces. */
     private static final int CAPACITY_BYTES = 64 * 1024;
+
+    private static final int MOST_CAPACITY_BYTES = 2 << 20;
 
     private final MemoryPipe in;
     private final MemoryPipe out;
@@ -27,9 +29,14 @@ final class LocalLink implements Link {
         this.wakeOther = wakeOther;
     }
 
-    /** Creates the side of the client. */
-    static LocalLink create(final Runnable wakeOwner, final Runnable wakeOther) {
-        return new LocalLink(new MemoryPipe(CAPACITY_BYTES), new MemoryPipe(CAPACITY_BYTES), wakeOwner, wakeOther);
+    /**
+     * Creates the side of the client.
+     *
+     * @param answerBytes length of the longest answer. The pipe to the client grows with it, because each piece costs two wake-ups
+     */
+    static LocalLink create(final int answerBytes, final Runnable wakeOwner, final Runnable wakeOther) {
+        final int inBytes = Math.min(Math.max(CAPACITY_BYTES, answerBytes), MOST_CAPACITY_BYTES);
+        return new LocalLink(new MemoryPipe(inBytes), new MemoryPipe(CAPACITY_BYTES), wakeOwner, wakeOther);
     }
 
     /** Creates the other side of this connection. */

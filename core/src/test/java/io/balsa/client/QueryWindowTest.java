@@ -50,17 +50,23 @@ class QueryWindowTest {
         driver.runUntil(() -> replies.queries.size() == 1);
         replies.queries.clear();
         node.mute = true;
-        send(2 * WINDOW);
-        driver.step(100);
+        send(WINDOW - 1);
+        driver.runUntil(() -> node.queriesTaken == WINDOW);
+        node.mute = false;
+        send(WINDOW + 1);
+        driver.pollOnce();
+        node.step();
+        node.step();
         assertThat(node.queriesTaken).isEqualTo(1 + WINDOW);
 
+        // The client reads one answer, and finds that the other queries have timed out.
         driver.clock().advanceMillis(TIMEOUT.toMillis());
         driver.pollOnce();
 
         assertThat(replies.queries.values())
                 .extracting(Told::status)
                 .hasSize(2 * WINDOW)
-                .containsOnly(ResponseStatus.OUTCOME_UNKNOWN);
+                .containsOnly(ResponseStatus.OK, ResponseStatus.OUTCOME_UNKNOWN);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.balsa.client.LocalPort;
 import io.balsa.link.Link;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +34,22 @@ class GatewayLocalPortTest {
         assertThat(port.connect(() -> {})).isNull();
 
         assertThat(port.nextArrived()).isNull();
+    }
+
+    /** After each piece, two threads would wait for each other. On a busy machine, that takes milliseconds. */
+    @Test
+    void shouldTransferALongAnswerInOnePiece() {
+        final int length = 1 << 20;
+        final GatewayConfig large = GatewayConfig.builder(new InetSocketAddress(0), 1, 1, 1)
+                .maxResponseBytes(length)
+                .connectionBufferBytes(2 * length)
+                .build();
+        final GatewayLocalPort largePort = new GatewayLocalPort(large, new ClientAddresses(large), () -> {});
+        connect(largePort);
+
+        final LocalLink node = Objects.requireNonNull(largePort.nextArrived());
+
+        assertThat(node.write(ByteBuffer.allocate(length))).isEqualTo(length);
     }
 
     private static Link connect(final LocalPort port) {

@@ -13,7 +13,7 @@ class LocalLinkTest {
     /** A client writes in parts if its send buffer is in the heap. The first part may fill the pipe without a rest. */
     @Test
     void shouldWakeAWriterThatWaitsForRoomWhenItsLastPartFittedExactly() {
-        final LocalLink client = LocalLink.create(() -> wakeups++, () -> {});
+        final LocalLink client = LocalLink.create(0, () -> wakeups++, () -> {});
         final LocalLink node = client.otherSide();
         client.interest(SelectionKey.OP_WRITE);
         while (client.readyOperations() != 0) {
