@@ -13,9 +13,9 @@ import java.util.TimerTask;
 import java.util.function.Consumer;
 
 /**
- * Carries out the jobs that are due, on the node that leads.
+ * Runs the jobs that are due, on the leader.
  *
- * <p>A job is removed after it was carried out. If it throws an exception, it is repeated. If the node fails before the removal, the next
+ * <p>A job is removed after it has run. If it throws an exception, it is repeated. If the node fails before the removal, the next
  * leader repeats the job. So a job must have the same effect if it is repeated; the other system can recognise it by its id.
  */
 public final class JobRunner implements LeadershipListener, AutoCloseable {
@@ -27,7 +27,7 @@ public final class JobRunner implements LeadershipListener, AutoCloseable {
     private final Timer timer = new Timer("jobs", true);
     private volatile boolean isLeading;
 
-    /** Starts to carry out jobs as soon as the node leads. */
+    /** Starts to run jobs as soon as the node leads. */
     public JobRunner(final RaftNode node, final Consumer<Jobs.Job> work) {
         this.work = work;
         client = new TypedClient<>(BalsaClient.of(node), Jobs.CODECS);

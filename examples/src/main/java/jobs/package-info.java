@@ -1,2 +1,2 @@
-/** A replicated scheduler: jobs that are carried out after a delay, even if machines fail. */
+/** A replicated scheduler: jobs that run after a delay, even if machines fail. */
 package jobs;

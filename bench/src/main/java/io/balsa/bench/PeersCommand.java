@@ -200,7 +200,7 @@ final class PeersCommand implements Callable<Integer> {
         final Environment environment = EnvironmentReader.read(home, data, JvmCommand.flags());
         check(
                 environment.dataDisk().inMemory() != plan.durable(),
-                "--mode " + mode + ": the data would lie " + (plan.durable() ? "in memory" : "on a disk") + ": folder="
+                "--mode " + mode + ": the data would be " + (plan.durable() ? "in memory" : "on a disk") + ": folder="
                         + data + "; choose another directory with --data-dir");
         final Instant startedAt = Instant.now();
         final PeersDirectory directory =

@@ -159,7 +159,7 @@ final class RunCommand implements Callable<Integer> {
     /**
      * Adds a valid run to the history and redraws the history page. The report is written last, because it links to that page.
      *
-     * @param outcome of the run, as an exit code
+     * @param outcome outcome of the run, as an exit code
      * @return the given outcome, or a worse one if the history is damaged; a damaged history must not hide the run's outcome
      */
     static int conclude(final Path home, final RunDirectory directory, final int outcome, final PrintStream out)

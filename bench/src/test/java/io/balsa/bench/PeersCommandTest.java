@@ -55,6 +55,6 @@ class PeersCommandTest {
         assertThat(run("peers", "--output", place.toString(), "--data-dir", "/dev/shm"))
                 .isEqualTo(Main.EXIT_USAGE);
 
-        assertThat(said.toString()).contains("--mode durable: the data would lie in memory: folder=/dev/shm");
+        assertThat(said.toString()).contains("--mode durable: the data would be in memory: folder=/dev/shm");
     }
 }

@@ -25,7 +25,7 @@ public final class ClientConfig {
     private final List<MemberAddress> members;
     private final List<MemberAddress> readers;
     private final LocalPort[] localPorts;
-    /** Whether the certificate is not that of a node of this process. It may name a user, which only a socket proves. */
+    /** Whether the client has its own certificate, and not that of a local node. It may name a user, and only a TLS socket can prove this user. */
     private final boolean hasOwnCertificate;
 
     private final long clusterId;

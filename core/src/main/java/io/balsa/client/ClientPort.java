@@ -41,7 +41,7 @@ public interface ClientPort extends AutoCloseable {
      */
     int doWork(long nowNs);
 
-    /** Sets who decides about the use of sessions. A port whose clients have no users may ignore it, as the default does. */
+    /** Sets the guard that decides which client may use a session. A port whose clients have no users may ignore it, as the default does. */
     default void guardSessions(final SessionGuard guard) {}
 
     /** Returns the user that the certificate of a connection names; empty if there is none, or if the connection is closed. */

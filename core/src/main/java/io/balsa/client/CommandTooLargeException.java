@@ -8,7 +8,7 @@ public final class CommandTooLargeException extends ClientException {
     /**
      * Creates an exception with both sizes.
      *
-     * @param length of the command or query, in bytes
+     * @param length length of the command or query, in bytes
      * @param limit largest length that is accepted, in bytes
      */
     public CommandTooLargeException(final int length, final int limit) {

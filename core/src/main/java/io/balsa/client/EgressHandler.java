@@ -26,7 +26,7 @@ public interface EgressHandler {
      * A session is open.
      *
      * @param gatewayId the gateway that received the request; may be a different one
-     * @param window most commands that the session may have unanswered
+     * @param window maximum number of commands that the session may have unanswered
      */
     void onSessionOpened(long gatewayId, long connectionId, long correlationId, long sessionId, int window);
 

@@ -110,7 +110,7 @@ public final class EgressRing {
      * Adds the message that a session is open.
      *
      * @param gatewayId the gateway that received the request, as recorded in the log entry; other gateways ignore the message
-     * @param window most commands that the session may have unanswered
+     * @param window maximum number of commands that the session may have unanswered
      * @return false if the ring is full
      */
     public boolean offerSessionOpened(
@@ -179,7 +179,7 @@ public final class EgressRing {
     /**
      * Delivers a change of the leader, then answers, oldest first.
      *
-     * @param limit most answers to deliver, at least 1
+     * @param limit maximum number of answers to deliver, at least 1
      * @return number of changes and answers delivered
      */
     public int poll(final EgressHandler handler, final int limit) {

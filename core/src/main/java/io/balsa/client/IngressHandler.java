@@ -53,8 +53,8 @@ public interface IngressHandler {
      * A request for a piece of a snapshot file. A handler without snapshots may ignore it, as the default does: the client gives up after
      * its timeout.
      *
-     * @param index of the last entry in the snapshot
-     * @param offset in the file, in bytes
+     * @param index index of the last entry in the snapshot
+     * @param offset offset in the file, in bytes
      * @param credentials the proof that the client may request this
      */
     default boolean onReadSnapshot(

@@ -225,7 +225,7 @@ public final class IngressRing {
     /**
      * Delivers requests, oldest first, until the handler rejects one. That request stays at the head of the ring.
      *
-     * @param limit most requests to deliver, at least 1
+     * @param limit maximum number of requests to deliver, at least 1
      * @return number of requests accepted
      */
     public int poll(final IngressHandler handler, final int limit) {

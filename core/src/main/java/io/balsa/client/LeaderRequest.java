@@ -36,8 +36,8 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
     }
 
     /**
-     * Most requests that may be lost without an answer. That many leaders do not fail in a row. More likely, the leader closes the
-     * connection because it does not know the request.
+     * Maximum number of requests that may be lost without an answer. It is unlikely that so many leaders fail in a row. More likely, the
+     * leader closes the connection because it does not know the request.
      */
     private static final int MOST_IN_DOUBT = 3;
 

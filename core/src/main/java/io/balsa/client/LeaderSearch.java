@@ -22,7 +22,7 @@ final class LeaderSearch {
     private static final long FIRST_PAUSE_NS = 10_000_000L;
     private static final long MAX_PAUSE_NS = 50_000_000L;
 
-    /** While a leader hangs, the client may wait for it twice. That must not make it slower to find the next one. */
+    /** While a leader hangs, the client may wait for it twice. That must not delay the search for the next leader. */
     private static final int LATE_PER_DOUBLING = 3;
 
     private static final int MOST_DOUBLINGS = 2;

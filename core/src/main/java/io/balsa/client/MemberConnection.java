@@ -50,8 +50,8 @@ final class MemberConnection implements AutoCloseable {
         /**
          * A message that the connection does not handle itself.
          *
-         * @param offset of the block
-         * @param length of the block and the bytes after it
+         * @param offset offset of the block
+         * @param length length of the block and the bytes after it
          * @return false if the message makes no sense
          */
         boolean onMessage(MessageHeaderDecoder header, DirectBuffer buffer, int offset, int length);

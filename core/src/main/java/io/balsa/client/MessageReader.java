@@ -21,8 +21,8 @@ final class MessageReader {
         /**
          * Handles a message.
          *
-         * @param offset of the block
-         * @param length of the block and the bytes after it
+         * @param offset offset of the block
+         * @param length length of the block and the bytes after it
          * @return false if the message makes no sense
          */
         boolean onMessage(MessageHeaderDecoder header, DirectBuffer buffer, int offset, int length) throws IOException;

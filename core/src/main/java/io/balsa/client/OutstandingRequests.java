@@ -55,8 +55,8 @@ final class OutstandingRequests {
     /**
      * Allocates the memory.
      *
-     * @param maxOutstanding most requests from the oldest unanswered one to the newest
-     * @param retainedBytes most bytes for their frames
+     * @param maxOutstanding maximum number of requests from the oldest unanswered one to the newest
+     * @param retainedBytes maximum number of bytes for their frames
      */
     OutstandingRequests(final int maxOutstanding, final int retainedBytes) {
         this(maxOutstanding, retainedBytes, 1);
@@ -138,7 +138,7 @@ final class OutstandingRequests {
      * grows as soon as it is empty.
      *
      * @throws OutOfMemoryError if the memory cannot grow; nothing has changed
-     * @param window most requests from the oldest unanswered one on, including the new one
+     * @param window maximum number of requests from the oldest unanswered one on, including the new one
      * @return the offset for the frame, or {@link #FULL}
      */
     int claim(final int frameLength, final int window) {

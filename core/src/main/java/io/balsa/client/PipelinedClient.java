@@ -111,7 +111,7 @@ public final class PipelinedClient implements AutoCloseable {
     /**
      * Accepts a command. The next poll sends it; if many bytes are waiting, it is sent at once.
      *
-     * @param length in bytes, 0 to the cluster's limit
+     * @param length length in bytes, 0 to the cluster's limit
      * @return its sequence, from 1 on, or {@link #NOT_CONNECTED} or {@link #WINDOW_FULL}
      * @throws CommandTooLargeException if the command exceeds the cluster's limit
      * @throws OutOfMemoryError if there is no memory for a long command; it was not accepted
@@ -124,7 +124,7 @@ public final class PipelinedClient implements AutoCloseable {
      * Accepts a linearizable query for the leader, or for a node of {@link ClientConfig.Builder#readFrom}. The next poll sends it; if many
      * bytes are waiting, it is sent at once.
      *
-     * @param length in bytes, 0 to the cluster's limit
+     * @param length length in bytes, 0 to the cluster's limit
      * @return its sequence, from 1 on, or {@link #NOT_CONNECTED} or {@link #WINDOW_FULL}; queries and commands are numbered separately
      * @throws CommandTooLargeException if the query exceeds the cluster's limit
      * @throws OutOfMemoryError if there is no memory for a long query; it was not accepted

@@ -39,7 +39,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     private long nowNs;
     /** Number of queries that the chosen node has not answered yet. */
     private int owed;
-    /** Time since when the chosen node has not answered any of them. */
+    /** Start of the period in which the chosen node has answered none of them. */
     private long owedSinceNs;
 
     /** Whether queries now go to a different node than before, which may have smaller limits or an older release. */

@@ -29,7 +29,7 @@ public interface ReplyHandler {
      * @param sequence the value that {@link PipelinedClient#offerQuery} returned; queries and commands are numbered separately
      * @param status {@link ResponseStatus#OK}: the buffer holds the response. {@link ResponseStatus#QUERY_FAILED} and
      *     {@link ResponseStatus#TOO_LARGE}: the buffer holds the reason as UTF-8. Any other status: no response
-     * @param length in bytes of what the buffer holds
+     * @param length length in bytes of what the buffer holds
      */
     void onQueryReply(long sequence, ResponseStatus status, DirectBuffer buffer, int offset, int length);
 }

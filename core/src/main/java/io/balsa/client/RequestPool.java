@@ -16,7 +16,7 @@ final class RequestPool {
      * Creates an empty pool.
      *
      * @param requestBytes largest command or query that a reusable request can hold; for a longer one, a new request is created each time
-     * @param maxRequests most requests that the pool keeps
+     * @param maxRequests maximum number of requests that the pool keeps
      */
     RequestPool(final int requestBytes, final int maxRequests) {
         this.requestBytes = requestBytes;

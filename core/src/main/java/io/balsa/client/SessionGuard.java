@@ -29,9 +29,9 @@ public interface SessionGuard {
 
     /** Whether a client may use a session. */
     enum Decision {
-        /** It may, for as long as the session is open. */
+        /** The user may use the session for as long as it is open. */
         YES,
-        /** The session is not its own. */
+        /** The session belongs to another user. */
         NO,
         /** The node must first apply the entry that opens the session. */
         LATER

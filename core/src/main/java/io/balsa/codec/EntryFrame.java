@@ -62,7 +62,7 @@ public final class EntryFrame {
     /**
      * Returns the length of a frame in the log: header, payload, padding and seal.
      *
-     * @param payloadLength in bytes, at least 0
+     * @param payloadLength payload length in bytes, at least 0
      */
     public static int alignedLength(final int payloadLength) {
         return align(HEADER_LENGTH + payloadLength);

@@ -58,7 +58,7 @@ public final class WireFrame {
     /**
      * Writes the length alone, for a message that does not leave the process.
      *
-     * @param length of the whole message
+     * @param length length of the whole message
      */
     public static void putLength(final MutableDirectBuffer buffer, final int offset, final int length) {
         buffer.putInt(offset + LENGTH_OFFSET, length, BYTE_ORDER);

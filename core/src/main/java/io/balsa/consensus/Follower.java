@@ -48,7 +48,7 @@ final class Follower {
         this.lostEntries = lostEntries;
     }
 
-    /** Starts with a new leader about whose log nothing is known. */
+    /** Starts to follow a new leader, whose log is still unknown. */
     void start() {
         matchedIndex = 0;
         leaderIndex = 0;
@@ -118,7 +118,8 @@ final class Follower {
      * Handles an append of the current leader if the log has no room for its entries. It still shows how far the logs are equal, and what is
      * committed.
      *
-     * <p>The node acknowledges what it has only if that is news. After each acknowledgement the leader would send more entries at once.
+     * <p>The node acknowledges its entries only if the leader does not know about them yet. After each acknowledgement the leader would send
+     * more entries at once.
      */
     void onAppendWithoutRoom(
             final long prevIndex, final long prevTerm, final long leaderCommitIndex, final long readRound) {

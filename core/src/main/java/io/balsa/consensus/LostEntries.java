@@ -3,7 +3,7 @@ package io.balsa.consensus;
 /**
  * Recovery of a node that has lost log entries after it acknowledged them. Its disk was emptied, replaced by an old copy, or repaired.
  *
- * <p>Raft requires that a voter keeps what it has acknowledged, and its term and vote (paper, 5.4.3). A node that has lost some of this
+ * <p>Raft requires that a voter keeps its term, its vote and all acknowledged entries (paper, 5.4.3). A node that has lost some of this
  * could help to elect a leader that lacks committed entries. So it returns in steps:
  *
  * <pre>

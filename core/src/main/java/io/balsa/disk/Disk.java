@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 /**
  * The operations that Balsa needs from a file system.
  *
- * <p>To create, rename or delete a file changes its directory. Such a change is durable only after {@link #syncDirectory}. The bytes of a
+ * <p>Creating, renaming or deleting a file changes its directory. Such a change is durable only after {@link #syncDirectory}. The bytes of a
  * file are durable only after {@link DiskFile#force}.
  *
  * <p>Threading: safe for all threads. Errors: an {@link IOException} that names the file, or a {@link DiskFullException} if there is not

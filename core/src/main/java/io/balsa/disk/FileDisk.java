@@ -277,7 +277,7 @@ public final class FileDisk implements Disk {
     }
 
     private static Path directoryOf(final Path file) {
-        return Objects.requireNonNull(file.toAbsolutePath().getParent(), "a lock file has a parent directory");
+        return Objects.requireNonNull(file.toAbsolutePath().getParent(), "lock file without a parent directory");
     }
 
     /** Opens a file and creates it if necessary. Reports a full disk as such. */

@@ -23,7 +23,7 @@ import org.agrona.CloseHelper;
 final class ConnectionAcceptor implements Consumer<SelectionKey>, AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(ClientGateway.class.getName());
     private static final int BACKLOG = 128;
-    /** Most connections accepted in one call. The thread has other work to do; the remaining clients wait in the backlog. */
+    /** Maximum number of connections accepted in one call. The thread has other work to do; the remaining clients wait in the backlog. */
     private static final int MAX_ACCEPTED = 32;
 
     private final Selector selector;

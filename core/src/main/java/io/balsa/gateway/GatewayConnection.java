@@ -35,7 +35,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         ENDING
     }
 
-    /** Notified if the link is ready. */
+    /** A listener that is called when the link can be read or written. */
     interface Events {
         void onReadable(GatewayConnection connection);
 
@@ -46,7 +46,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     static final long NO_SESSION = 0;
 
     /**
-     * Most memory for the answers that a client has not read yet. One buffer is always allowed. The answers to a thousand requests can come at
+     * Maximum memory for the answers that a client has not read yet. One buffer is always allowed. The answers to a thousand requests can come at
      * once, and the client needs time to read them.
      */
     private static final int MOST_UNREAD_BYTES = 16 << 20;

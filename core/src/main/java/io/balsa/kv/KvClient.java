@@ -281,7 +281,7 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Forgets all changes before a revision, which can still be read itself.
+     * Forgets all changes before a revision. This revision itself can still be read.
      *
      * @throws KvException if the revision is already forgotten or does not exist yet
      */

@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
  * <p>Threading: any thread.
  */
 final class KvConnection implements AutoCloseable {
-    /** Maximum time in milliseconds between two looks for changes. */
+    /** Maximum time in milliseconds between two checks for changes. */
     private static final int MOST_PAUSE_MS = 50;
 
     private final AutoCloseable connection;

@@ -4,7 +4,7 @@ import io.balsa.node.RaftNode;
 import java.util.Properties;
 
 /**
- * Another way into the store, for clients that speak a foreign protocol. It runs in the process of a node and sends its requests to this
+ * Gives access to the store for clients that use another protocol. It runs in the process of a node and sends its requests to this
  * node. {@link KvServer} finds the implementation with a {@link java.util.ServiceLoader} and starts it with the node.
  *
  * <p>Settings of the node that begin with {@link #settingsPrefix} belong to the gateway. Without any, it is not started.

@@ -106,7 +106,7 @@ public final class KvLeaseLayout {
         return new KvLease(id, number(buffer, 0), number(buffer, 1), keys);
     }
 
-    /** Returns whether a response does not contain all keys or leases. To get the others, ask again after the last one. */
+    /** Returns whether a response does not contain all keys or leases. To get the rest, ask again after the last one. */
     public static boolean hasMore(final byte[] response) {
         return KvResultLayout.isThen(KvResponses.checked(response));
     }

@@ -211,7 +211,7 @@ final class KvLeases {
         }
     }
 
-    /** Returns the timers of the node. Commands for leases exist only since there are timers. */
+    /** Returns the timers of the node. Commands for leases need a command version that has timers. */
     private Timers timers() {
         return Objects.requireNonNull(timers);
     }

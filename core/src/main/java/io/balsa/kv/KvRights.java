@@ -37,7 +37,7 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
         }
     }
 
-    /** Allows to read or write the keys of a range. */
+    /** A permission to read or write the keys of a range. */
     public record Permission(KvRange range, boolean canRead, boolean canWrite) {}
 
     /** Sorts the maps. */

@@ -1,6 +1,6 @@
 package io.balsa.kv;
 
-/** What a read sorts its records by. The codes are part of the protocol, in the order of the constants. */
+/** The property by which a read sorts its records. The codes are part of the protocol, in the order of the constants. */
 public enum KvSort {
     /** The key. */
     KEY,

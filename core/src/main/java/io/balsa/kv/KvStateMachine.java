@@ -55,7 +55,7 @@ public final class KvStateMachine implements TimedStateMachine {
         return KvRequestLayout.REVISIONS_SINCE;
     }
 
-    /** {@inheritDoc} Leases get this time in addition. */
+    /** {@inheritDoc} Leases last longer by this time. */
     @Override
     public int timeStepMs() {
         return KvLeases.TIME_STEP_MS;

@@ -35,7 +35,7 @@ final class KvUserSession {
     /**
      * Returns a way to read, with the rights of the user.
      *
-     * @param way may lead to a node that is behind and does not know the login yet. Then the answer is linearizable
+     * @param way sends a query. If its node is behind and does not know the login yet, the query is repeated as a linearizable one
      */
     UnaryOperator<byte[]> reader(final UnaryOperator<byte[]> way) {
         final UnaryOperator<byte[]> newest = through(queries);

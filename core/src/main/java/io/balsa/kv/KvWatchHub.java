@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
 /**
- * Hands out the changes of the store to many watchers.
+ * Delivers the changes of the store to many watchers.
  *
  * <pre>
  *   new changes, read once ---> KvWatchIndex ---> all watchers that are up to date
@@ -52,7 +52,7 @@ public final class KvWatchHub implements AutoCloseable {
      * Starts the thread of the hub.
      *
      * @param queries executes a query and waits for the response; a local one is enough
-     * @param maxPauseMs maximum time until the hub looks for new changes. With {@link #wake} it can be long
+     * @param maxPauseMs maximum time until the hub looks for new changes. It can be long if the caller uses {@link #wake}
      */
     public KvWatchHub(final UnaryOperator<byte[]> queries, final long maxPauseMs) {
         reader = new KvChangeReader(queries);
@@ -170,7 +170,7 @@ public final class KvWatchHub implements AutoCloseable {
         return hasMoved;
     }
 
-    /** Reads older changes for the watchers that are behind, once for all at the same position. Returns whether one has come further. */
+    /** Reads older changes for the watchers that are behind, once for all at the same position. Returns whether any watcher has made progress. */
     private boolean catchUp() {
         final Map<List<Object>, List<KvWatch>> positions = new LinkedHashMap<>();
         for (final KvWatch watch : behind) {
@@ -236,7 +236,7 @@ public final class KvWatchHub implements AutoCloseable {
         return hasMoved;
     }
 
-    /** Hands out changes that the watcher has not received yet. Returns false if it refuses them. */
+    /** Delivers changes that the watcher has not received yet. Returns false if it refuses them. */
     private static boolean offer(final KvWatch watch, final List<KvChange> changes, final long next) {
         final long first = watch.nextRevision();
         final List<KvChange> missing =

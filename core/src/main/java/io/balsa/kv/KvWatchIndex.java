@@ -117,7 +117,7 @@ final class KvWatchIndex {
         join(KvCoverage.end(group.range));
     }
 
-    /** Removes a bound that no group needs any more. Otherwise, watches of ever new keys would fill the memory. */
+    /** Removes a bound that no group needs any more. Otherwise, watches of more and more keys would fill the memory. */
     private void join(final byte[] key) {
         final Map.Entry<byte[], List<KvWatchGroup>> before = segments.lowerEntry(key);
         // The groups of all segments are in the order in which they were added, so equal sets are equal lists.

@@ -86,7 +86,7 @@ public final class CommittedFrames {
         return holder.sequence() >= log.segments().first().sequence();
     }
 
-    /** Moves over the frames that were read, up to the applied entry. Returns those from an index on, or null for none. */
+    /** Returns the frames in the buffer from an index up to the applied entry, or null for none. Advances the position past them. */
     private @Nullable ByteBuffer take(final int length, final long fromIndex, final long appliedIndex) {
         int from = 0;
         int to = 0;

@@ -6,7 +6,7 @@ import io.balsa.disk.StorageIdentity;
 import java.nio.file.Path;
 
 /**
- * Decides whether a node can have a data directory that exists.
+ * Decides whether a node may use an existing data directory.
  *
  * <p>Threading: stateless.
  */
@@ -30,7 +30,7 @@ final class DirectoryOwner {
     }
 
     /**
-     * Returns whether a node has voted or stored an entry in a directory. If not, another node can have the directory: probably the first
+     * Returns whether a node has voted or stored an entry in a directory. If not, another node may use the directory: probably the first
      * start had a wrong node id or cluster id.
      */
     static boolean hasPromised(

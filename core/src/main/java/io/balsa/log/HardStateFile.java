@@ -54,7 +54,7 @@ public final class HardStateFile implements AutoCloseable {
                 made.force();
             }
         } catch (final IOException e) {
-            throw StorageException.of("hard state cannot be made", path, e);
+            throw StorageException.of("hard state cannot be created", path, e);
         }
     }
 

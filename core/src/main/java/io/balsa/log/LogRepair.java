@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Repairs a damaged log by cutting it before its first damaged entry. The node can then start and get the missing entries from the others.
  *
  * <p>The damage may be outside of the entries: in free room, or in bytes that are zero anyway. Such a segment keeps all its entries, and
- * the log continues after it. If the newest snapshot contains all entries before the segment after the damage, the log begins with that
- * segment instead. No entry is then lost.
+ * the log continues after it. The log can instead begin with the first segment after the damage. For this, the newest snapshot must contain
+ * all earlier entries. No entry is then lost.
  *
  * <p>Lost entries may have been acknowledged, and other nodes may rely on them. So the directory is marked first, see
  * {@link IndexMark#CATCH_UP}. The node votes only after it has again reached the highest index that it may have acknowledged. The repair

@@ -12,7 +12,7 @@ import io.balsa.disk.RoomToOverwrite;
  */
 final class LogRoom {
     /**
-     * Least room kept in a segment for the first entries of new leaders. So a cluster with a full disk can still elect a leader. A segment
+     * Minimum room kept in a segment for the first entries of new leaders. So a cluster with a full disk can still elect a leader. A segment
      * of the default size has room for 32,768 elections.
      */
     private static final int LEAST_RESERVED_BYTES = 4096;

@@ -126,7 +126,7 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Makes the index of the last durable entry durable itself. After a power cut, recovery can then distinguish more damage from a torn
+     * Syncs the manifest, which records the last durable entry. After a power cut, recovery can then distinguish more damage from a torn
      * write. The thread that calls {@link #prepare} calls this periodically.
      */
     default void checkpoint() {}

@@ -10,8 +10,8 @@ import java.nio.file.Path;
  * removes the log entries that the snapshot contains, and before it replaces the log with an empty one. So this rule also shows which
  * segments belong to the log if the {@link LogManifest} is lost.
  *
- * @param index of the entry, 0 if there is no snapshot
- * @param term of the entry, 0 if there is no snapshot
+ * @param index index of the entry, 0 if there is no snapshot
+ * @param term term of the entry, 0 if there is no snapshot
  */
 public record NewestSnapshot(long index, long term) {
     /** The node has no snapshot, so its log begins with the first entry. */

@@ -99,7 +99,7 @@ final class SegmentAllocator {
                 makeFirst(disk, directory, identity, config, manifest);
             }
         } catch (final IOException e) {
-            throw StorageException.of("log cannot be made", directory, e);
+            throw StorageException.of("log cannot be created", directory, e);
         }
     }
 
@@ -271,7 +271,8 @@ final class SegmentAllocator {
 
     private StorageException unmakable(final IOException e) {
         discardUnfinished();
-        return StorageException.of("the next log segment of " + segmentBytes + " bytes cannot be made", directory, e);
+        return StorageException.of(
+                "the next log segment of " + segmentBytes + " bytes cannot be created", directory, e);
     }
 
     /**

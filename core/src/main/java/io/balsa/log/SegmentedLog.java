@@ -264,7 +264,7 @@ public final class SegmentedLog implements LogStore {
         ranges.forget();
     }
 
-    /** A change that must not be seen half done. */
+    /** A change that other threads must see completely or not at all. */
     @FunctionalInterface
     private interface Change {
         void make(long index) throws IOException;

@@ -33,7 +33,7 @@ public sealed interface Metric {
     record Gauge(String name, String help, DoubleSupplier value) implements Metric {}
 
     /**
-     * How often something took how long.
+     * A histogram of durations.
      *
      * @param name name, which ends with {@code _seconds}
      * @param help explanation for an operator

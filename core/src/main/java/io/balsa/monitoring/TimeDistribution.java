@@ -101,7 +101,7 @@ public final class TimeDistribution {
     }
 
     /**
-     * Estimates the time that a part of all times did not exceed. Within a bucket, it assumes that times are evenly distributed.
+     * Estimates a percentile of the times. Within a bucket, it assumes that times are evenly distributed.
      *
      * @param part 0 to 1, for example 0.99
      * @return nanoseconds; 0 if there are no times, and the highest limit if the result is above it

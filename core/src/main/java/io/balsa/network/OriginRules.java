@@ -4,8 +4,8 @@ import io.balsa.log.Origin;
 import org.agrona.DirectBuffer;
 
 /**
- * Decides which messages are about this node's log, so that the core sees only those. The defaults are for groups without origins: all
- * messages are. {@link PeerOrigins} contains the rules for the others.
+ * Decides which messages are about this node's log, so that the core sees only those. The defaults are for groups without origins, and
+ * accept all messages. {@link PeerOrigins} contains the rules for the others.
  *
  * <p>Threading: the transport's thread.
  */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Raft treats two entries as equal if their index and term are equal. This is true within a cluster. But suppose that a majority was
  * started again with empty directories, while another member still has the old log. Both logs then have an entry 1 of term 1, with
- * different content. To tell them apart, each log has an {@link Origin}. A node sends its own origin first on each connection, and again if
+ * different content. To distinguish them, each log has an {@link Origin}. A node sends its own origin first on each connection, and again if
  * it changes:
  *
  * <pre>

@@ -54,7 +54,7 @@ public class PeerPublisher {
      * Creates the publisher of a group.
      *
      * @param groupId id of the Raft group, which every message contains
-     * @param maxAppendBytes most bytes of entries in one append request, at least 1; a larger entry is sent alone
+     * @param maxAppendBytes maximum number of bytes of entries in one append request, at least 1; a larger entry is sent alone
      */
     public PeerPublisher(final Transport transport, final LogStore log, final int groupId, final int maxAppendBytes) {
         if (maxAppendBytes < 1) {

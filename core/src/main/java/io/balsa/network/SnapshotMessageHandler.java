@@ -21,7 +21,7 @@ public interface SnapshotMessageHandler {
      * A node requests parts of a snapshot.
      *
      * @param fromPart number of the first part, from 0
-     * @param partCount most parts to send, at least 1
+     * @param partCount maximum number of parts to send, at least 1
      */
     void onSnapshotPull(int from, SnapshotId id, int fromPart, int partCount);
 

@@ -12,7 +12,7 @@ import java.util.function.IntPredicate;
 final class AvailabilityCheck {
     /** Time in which a cluster normally has a leader that can commit, in milliseconds. */
     private static final int LEADER_WAIT_MS = 5_000;
-    /** With long election timeouts, it is this number of them. */
+    /** If election timeouts are long, the wait is this number of timeouts. */
     private static final int MANY_ELECTIONS = 10;
 
     private final Raft raft;

@@ -162,7 +162,7 @@ final class ClientRequests implements IngressHandler {
     }
 
     /**
-     * Tells whether all members apply the response limit in the log. A member of an older release ignores it and would store different
+     * Returns whether all members apply the response limit in the log. A member of an older release ignores it and would store different
      * responses. A member that is not connected may be one.
      */
     private boolean doAllLimitResponses() {
@@ -322,7 +322,7 @@ final class ClientRequests implements IngressHandler {
         return !hasRoom(EntryFrame.alignedLength(payloadLength));
     }
 
-    /** Returns whether the log has room for an entry. If not, the disk counts as full until it has. */
+    /** Returns whether the log has room for an entry. If not, the disk counts as full until there is room. */
     private boolean hasRoom(final int frameBytes) {
         final boolean isRefused = !log.canTake(frameBytes);
         if (isRefused) {

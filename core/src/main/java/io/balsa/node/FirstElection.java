@@ -24,7 +24,7 @@ final class FirstElection {
      */
     static final int MAX_WAIT_MS = 4_500;
 
-    /** So long that the node never starts an election. */
+    /** A delay that is so long that the node never starts an election. */
     private static final int ENDLESS_TICKS = 1 << 28;
 
     private final int electionTicks;
@@ -40,7 +40,7 @@ final class FirstElection {
     private boolean isLeaderAwaited;
 
     /**
-     * Creates it for a node that starts.
+     * Creates the delay for a starting node.
      *
      * @param nodeIds returns the ids of this node and its peers, sorted; another array after each change
      * @param isConnected returns whether a node is connected and has sent its first message

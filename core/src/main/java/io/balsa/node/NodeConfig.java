@@ -259,7 +259,7 @@ public final class NodeConfig {
                     + members + "; correct node.id, or set advertise for a node that joins a running cluster");
         }
         if (members.stream().map(Member::nodeId).distinct().count() != members.size()) {
-            throw new IllegalArgumentException("a node id stands twice among the members: members=" + members);
+            throw new IllegalArgumentException("a node id occurs twice among the members: members=" + members);
         }
         if (firstMembers[0] < 1) {
             throw new IllegalArgumentException(

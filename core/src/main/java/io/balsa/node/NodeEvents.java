@@ -304,7 +304,7 @@ final class NodeEvents {
     }
 
     static void roomAgain(final int nodeId) {
-        log(System.Logger.Level.INFO, "node {0} has room again: writes go on", nodeId);
+        log(System.Logger.Level.INFO, "node {0} has room again: it accepts writes", nodeId);
     }
 
     static void commitsStuck(final int nodeId, final long commitIndex, final long lastIndex) {

@@ -104,7 +104,7 @@ public final class NodeRestore {
             }
             disk.createDirectories(dataDirectory);
         } catch (final IOException e) {
-            throw StorageException.of("data directory cannot be made", dataDirectory, e);
+            throw StorageException.of("data directory cannot be created", dataDirectory, e);
         }
     }
 }

@@ -214,7 +214,7 @@ public enum NodeSetting {
     public long check(final long value) {
         if (value < min || value > max) {
             throw new IllegalArgumentException(
-                    "setting out of range: " + key + "=" + value + " (" + meaning + "); take " + min + " to " + max);
+                    "setting out of range: " + key + "=" + value + " (" + meaning + "); use " + min + " to " + max);
         }
         return value;
     }

@@ -28,7 +28,7 @@ final class ProgressTimes {
     /** Last entry whose time until the commit is recorded. */
     private long recordedIndex;
 
-    /** Committed entry that is awaited by {@link #onApplied}, 0 for none. */
+    /** Committed entry for which {@link #onApplied} waits, 0 for none. */
     private long awaitedIndex;
 
     private long awaitedSinceNs;

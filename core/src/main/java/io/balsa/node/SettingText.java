@@ -94,7 +94,7 @@ final class SettingText {
     }
 
     private static IllegalArgumentException outOfRange(final String key, final String value, final long most) {
-        return new IllegalArgumentException("setting out of range: " + key + "=" + value + "; take 1 to " + most);
+        return new IllegalArgumentException("setting out of range: " + key + "=" + value + "; use 1 to " + most);
     }
 
     static <E extends Enum<E>> E oneOf(final Class<E> type, final String key, final String value) {
@@ -104,6 +104,6 @@ final class SettingText {
             }
         }
         throw new IllegalArgumentException(
-                "no such value: " + key + "=" + value + "; take one of " + Arrays.toString(type.getEnumConstants()));
+                "no such value: " + key + "=" + value + "; use one of " + Arrays.toString(type.getEnumConstants()));
     }
 }

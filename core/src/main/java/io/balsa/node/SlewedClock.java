@@ -11,7 +11,7 @@ package io.balsa.node;
 final class SlewedClock {
     private long timeMs;
     private long machineMs;
-    /** Start of the slow phase: the time, and the clock of the machine. While the machine is not behind, both are current. */
+    /** Start of the slow phase: the time, and the clock of the machine. Both values are current unless the clock of the machine is behind. */
     private long startMs;
 
     private long machineStartMs;

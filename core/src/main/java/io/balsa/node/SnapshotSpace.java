@@ -51,7 +51,7 @@ final class SnapshotSpace implements Agent {
     private volatile long logBytes;
 
     /**
-     * Creates it for the log of a node.
+     * Creates the limits for the log of a node.
      *
      * @param logBytesUntil returns the length of the log files that contain only entries up to an index, in bytes
      * @param stateIndex returns the index up to which the node has applied entries or installed a snapshot

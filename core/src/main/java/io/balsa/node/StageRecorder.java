@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The duty cycle moves commands in batches. So it reports a stage for all commands up to an index. This costs one comparison if nothing
  * has changed, and otherwise one call of the clock and one store per sample. A disabled recorder costs one branch per stage and cycle.
  *
- * <p>It also passes each progress to {@link ProgressTimes}, which measures always, without samples.
+ * <p>It also passes each progress to {@link ProgressTimes}, which is always enabled and needs no samples.
  *
  * <pre>
  *   samples by number, index / every:

@@ -35,7 +35,7 @@ final class StateAge {
      * Starts the measurement.
      *
      * @param pauseNs a longer time between two ticks is a pause
-     * @param noticeTicks most ticks until the node notices that its leader is gone
+     * @param noticeTicks maximum number of ticks until the node notices that its leader is gone
      */
     StateAge(final long startNs, final long pauseNs, final int noticeTicks) {
         currentAtNs = new AtomicLong(startNs);

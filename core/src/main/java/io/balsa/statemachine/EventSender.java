@@ -21,7 +21,7 @@ final class EventSender {
     private final EgressRing egress;
     private final UnsafeBuffer batch;
     private final Long2ObjectHashMap<Request> requestBySession = new Long2ObjectHashMap<>();
-    /** Requests that may have an answer now. */
+    /** Requests whose answer may be ready now. */
     private final ArrayDeque<Request> due = new ArrayDeque<>();
 
     private boolean isBlocked;
@@ -39,7 +39,7 @@ final class EventSender {
         events.listen(this::onChanged);
     }
 
-    /** A client wants the events after a number. Its newest connection counts, which has the highest id. */
+    /** A client wants the events after a number. Only its newest connection counts, which is the one with the highest id. */
     void ask(final long connectionId, final long correlationId, final long sessionId, final long afterNumber) {
         Request request = requestBySession.get(sessionId);
         if (request == null) {

@@ -7,7 +7,7 @@ package io.balsa.statemachine;
  * command, and that it has ended after its last one. Like commands, these calls have the same position in the log on all nodes. The same
  * rules for determinism and exceptions apply as for {@link #apply}. An exception does not keep a session from opening or ending.
  *
- * <p>A client closes its session when it is closed itself. If its process or connection ends, the session remains open, so that the client
+ * <p>A client closes its session when the client itself is closed. If its process or connection ends, the session remains open, so that the client
  * can continue in it. To release something after a time, use a {@link TimedStateMachine} as well.
  */
 public interface SessionStateMachine extends StateMachine {

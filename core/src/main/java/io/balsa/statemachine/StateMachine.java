@@ -68,8 +68,8 @@ public interface StateMachine extends AutoCloseable {
      * Applies a committed command and writes its response. Called once for each command, in log order.
      *
      * <p>For invalid input, write a response, or throw a {@link CommandRejectedException} before any change. After any other exception, the
-     * command counts as applied, including all changes made so far, and the client gets an error. An exception must occur on all nodes
-     * alike, otherwise the replicas differ.
+     * command counts as applied, including all changes made so far, and the client gets an error. An exception must occur on all nodes in
+     * the same way, otherwise the replicas differ.
      *
      * <p>If the problem affects only this node, such as a failed disk of the state machine, the node must stop: throw an
      * {@link ApplyException}. The node also stops after an {@link Error}, such as a lack of memory, and after an exception that has one of

@@ -120,7 +120,7 @@ final class TimerQueue {
         places = Arrays.copyOf(places, capacity);
     }
 
-    /** Puts a timer where it belongs, from a place that is free. */
+    /** Moves a timer to its correct place in the heap, starting at a free place. */
     private void settle(final int place, final int slot, final long expiry) {
         if (place > 0 && isBefore(slot, expiry, (place - 1) / CHILDREN)) {
             up(place, slot, expiry);

@@ -10,7 +10,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>Threading: the apply thread.
  */
 final class WorkLimit {
-    /** Maximum number of entries or queries between two looks at the clock. A look can take as long as a short command. */
+    /** Maximum number of entries or queries between two reads of the clock. A read can take as long as a short command. */
     private static final int MOST_PER_LOOK = 8;
 
     private final int maxCount;
@@ -44,7 +44,7 @@ final class WorkLimit {
         return count < maxCount && (count == 0 || !isLookDue() || clock.nanoTime() - startNs < maxNs);
     }
 
-    /** Returns whether to look at the clock: after 1, 2, 4 and 8 entries, and then after each 8. */
+    /** Returns whether to read the clock: after 1, 2, 4 and 8 entries, and then after each 8. */
     private boolean isLookDue() {
         return count % MOST_PER_LOOK == 0 || BitUtil.isPowerOfTwo(count);
     }

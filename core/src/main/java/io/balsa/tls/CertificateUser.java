@@ -31,7 +31,7 @@ public final class CertificateUser {
                 : commonName(certificate.getSubjectX500Principal());
     }
 
-    /** Returns the last common name in the certificate, which is the most specific one. A name that is not plain text is no user. */
+    /** Returns the last common name in the certificate, which is the most specific one. A name that is not plain text does not count as a user. */
     static String commonName(final X500Principal subject) {
         // This form lists the attributes in reverse order.
         final String escaped = ATTRIBUTE

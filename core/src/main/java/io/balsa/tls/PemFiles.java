@@ -24,7 +24,7 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * The PEM files of a node or client.
  *
- * @param certificate the own certificate, followed by intermediate ones
+ * @param certificate its own certificate, followed by intermediate ones
  * @param key the private key of this certificate
  * @param authorities certificates of the accepted authorities
  */

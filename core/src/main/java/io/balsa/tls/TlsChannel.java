@@ -2,7 +2,7 @@ package io.balsa.tls;
 
 import java.nio.channels.SelectableChannel;
 
-/** A channel that uses one of another provider. */
+/** A channel that wraps a channel of another provider. */
 interface TlsChannel {
     /** Returns the channel that is used. */
     SelectableChannel inner();

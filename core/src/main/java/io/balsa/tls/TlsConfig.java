@@ -170,7 +170,7 @@ public final class TlsConfig {
     }
 
     /**
-     * Returns why the own certificate is not that of a node. Returns null if it is, if it is not known, or if TLS is off.
+     * Returns why the certificate of this side is not that of a node. Returns null if it is, if it is not known, or if TLS is off.
      *
      * @throws IllegalArgumentException if a certificate or key cannot be used
      */

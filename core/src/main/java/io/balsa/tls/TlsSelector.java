@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class TlsSelector extends AbstractSelector {
     private static final Consumer<SelectionKey> NO_ACTION = key -> {};
     /**
-     * Most handshakes continued per selection; the others follow in the next ones. When a node becomes leader, all clients connect at once, and
-     * it must send heartbeats meanwhile.
+     * Maximum number of handshakes continued per selection; the others follow in the next ones. When a node becomes leader, all clients
+     * connect at once, and it must send heartbeats meanwhile.
      */
     private static final int MOST_RESUMED = 16;
 

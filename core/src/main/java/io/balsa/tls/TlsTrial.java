@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Connects a context with itself, in memory.
  *
  * <p>The first handshake of a JVM takes up to a second, because it loads hundreds of classes. The other side would give up meanwhile. The
- * trial also shows whether the own certificate has expired.
+ * trial also shows whether the certificate of this process has expired.
  */
 final class TlsTrial {
     private static final Logger LOGGER = System.getLogger("io.balsa.tls");
@@ -36,7 +36,7 @@ final class TlsTrial {
         content = ByteBuffer.allocate(client.getSession().getApplicationBufferSize());
     }
 
-    /** Returns the own certificate. If the connection fails, logs a warning and returns null. */
+    /** Returns the certificate of this side. If the connection fails, logs a warning and returns null. */
     static @Nullable X509Certificate run(final SSLContext context) {
         try {
             final TlsTrial trial = new TlsTrial(context);

@@ -10,7 +10,7 @@ package io.balsa.typed;
  *       map held before.
  *   <li>Equal bytes give equal objects. A field that is missing must not be filled from a clock, a random source, or the time zone.
  *   <li>New builds read what old builds wrote: the log and the snapshots keep it. So do not rename or remove a field.
- *   <li>Bytes that are no such object end in an exception. They must not be taken for another object.
+ *   <li>Invalid bytes cause an exception. They must not be decoded as another object.
  * </ul>
  *
  * <p>Threading: several threads call at the same time. Ownership: the caller may change neither the array that it passed nor the one that it got.

@@ -14,7 +14,7 @@ import java.util.function.ToIntFunction;
 public record Codecs<C, Q, R>(
         Codec<C> commands, Codec<Q> queries, Codec<R> results, ToIntFunction<? super C> neededVersion) {
 
-    /** Makes the codecs of a service that is in its first version. */
+    /** Creates the codecs of a service that is in its first version. */
     public Codecs(final Codec<C> commands, final Codec<Q> queries, final Codec<R> results) {
         this(commands, queries, results, command -> 0);
     }
@@ -29,8 +29,8 @@ public record Codecs<C, Q, R>(
      * codecs.needing(command -> command instanceof Transfer transfer && transfer.note() != null ? 1 : 0)
      * }</pre>
      *
-     * <p>All nodes reject such a transfer until each member runs a build whose {@code commandVersion} is at least 1. Transfers without a note are
-     * applied all the time.
+     * <p>All nodes reject such a transfer until each member runs a build whose {@code commandVersion} is at least 1. Transfers without a
+     * note are always applied.
      */
     public Codecs<C, Q, R> needing(final ToIntFunction<? super C> version) {
         return new Codecs<>(commands, queries, results, version);

@@ -25,7 +25,7 @@ final class CommandBytes {
         final int version = codecs.neededVersion().applyAsInt(command);
         if (version < 0 || version > StateMachine.MAX_COMMAND_VERSION) {
             throw new IllegalArgumentException("the command needs an impossible version: version=" + version
-                    + "; take 0 to " + StateMachine.MAX_COMMAND_VERSION);
+                    + "; use 0 to " + StateMachine.MAX_COMMAND_VERSION);
         }
         final byte[] encoded = codecs.commands().encode(command);
         final byte[] bytes = new byte[HEAD_LENGTH + encoded.length];

@@ -31,7 +31,7 @@ public final class SbeCodec<T> implements Codec<T> {
     private final int schemaId;
     private final Map<Integer, Message<? extends T>> messages;
 
-    /** Makes a codec that has no messages yet. */
+    /** Creates a codec that has no messages yet. */
     public SbeCodec(final int schemaId) {
         this(schemaId, Map.of());
     }
@@ -91,7 +91,7 @@ public final class SbeCodec<T> implements Codec<T> {
          *
          * @param offset where the message begins, after its header
          * @param actingBlockLength from the header
-         * @param actingVersion of the schema that the message was written with
+         * @param actingVersion version of the schema that the message was written with
          */
         M decode(DirectBuffer buffer, int offset, int actingBlockLength, int actingVersion);
     }

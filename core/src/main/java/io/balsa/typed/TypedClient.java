@@ -21,7 +21,7 @@ public final class TypedClient<C, Q, R> implements AutoCloseable {
      * Makes a client of a service.
      *
      * @param client closed with this one
-     * @param codecs of the service
+     * @param codecs codecs of the service
      */
     public TypedClient(final BalsaClient client, final Codecs<C, Q, R> codecs) {
         this.client = client;
@@ -58,7 +58,7 @@ public final class TypedClient<C, Q, R> implements AutoCloseable {
         return client.queryAsync(codecs.queries().encode(query), mode).thenApply(this::decode);
     }
 
-    /** Closes the client that this one was made with. */
+    /** Closes the underlying client. */
     @Override
     public void close() {
         client.close();

@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <ul>
  *   <li>Use no random number, and no data from outside. Put them into the command. For the time, see
  *       {@link io.balsa.statemachine.TimedStateMachine}.
- *   <li>Let nothing depend on the order of a {@code HashMap} or {@code HashSet}. It can change with a restart. Use a {@code TreeMap}.
+ *   <li>Do not depend on the order of a {@code HashMap} or {@code HashSet}. It can change with a restart. Use a {@code TreeMap}.
  *   <li>Check a command before you change anything. An exception does not undo changes.
  * </ul>
  *
@@ -52,7 +52,8 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
     /**
      * Returns the whole state as bytes, for a snapshot. Snapshots let the node delete old parts of the log, so that it starts quickly.
      *
-     * <p>The node applies no command meanwhile, so the state cannot change in between. It also does nothing else: save in less than 100 ms.
+     * <p>The node applies no command meanwhile, so the state cannot change in between. The node also does no other work, so this method
+     * should take less than 100 ms.
      */
     byte[] save();
 

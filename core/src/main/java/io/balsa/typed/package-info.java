@@ -1,8 +1,8 @@
 /**
  * A replicated service written with objects: commands, queries and results instead of buffers and offsets.
  *
- * <p>{@link io.balsa.typed.TypedStateMachine} is what a service implements. It is a {@link io.balsa.statemachine.StateMachine} whose methods
- * are carried out already. {@link io.balsa.typed.TypedClient} sends the commands and queries. Both use the same
+ * <p>{@link io.balsa.typed.TypedStateMachine} is what a service implements. It is a {@link io.balsa.statemachine.StateMachine} that already
+ * implements the methods for buffers. {@link io.balsa.typed.TypedClient} sends the commands and queries. Both use the same
  * {@link io.balsa.typed.Codecs}.
  *
  * <pre>{@code

@@ -73,7 +73,7 @@ class NodeConfigTest {
         assertThatThrownBy(() -> with(key, value))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(key + "=" + value)
-                .hasMessageContaining("take ");
+                .hasMessageContaining("; use ");
     }
 
     @Test

@@ -173,7 +173,7 @@ final class FaultPlan {
                 return plan;
             }
         }
-        throw new IllegalArgumentException("no such plan: plan=" + name + "; take one of " + names());
+        throw new IllegalArgumentException("no such plan: plan=" + name + "; use one of " + names());
     }
 
     static String names() {

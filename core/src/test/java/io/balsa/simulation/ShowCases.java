@@ -52,7 +52,7 @@ enum ShowCases {
                 .filter(each -> each.word().equals(word))
                 .findAny()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "no such case: show=" + word + "; take one of " + String.join(", ", words())));
+                        "no such case: show=" + word + "; use one of " + String.join(", ", words())));
     }
 
     /** Runs the case and returns its trace. */

@@ -88,7 +88,7 @@ class ShowCasesTest {
     @Test
     void shouldListAllCasesWhenTheNameIsUnknown() {
         assertThatThrownBy(() -> ShowCases.of("vote"))
-                .hasMessage("no such case: show=vote; take one of election, replication, partition, joint, snapshot");
+                .hasMessage("no such case: show=vote; use one of election, replication, partition, joint, snapshot");
     }
 
     private static List<String> roles(final JsonNode trace) {

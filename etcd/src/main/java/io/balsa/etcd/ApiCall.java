@@ -30,7 +30,7 @@ interface ApiCall<A> {
     /** Sends an answer. Ignored after the end of the call. */
     void send(A answer);
 
-    /** Ends the call. {@link Status#OK} needs an answer before if the method has exactly one. Ignored after the end of the call. */
+    /** Ends the call. {@link Status#OK} needs an earlier answer if the method has exactly one. Ignored after the end of the call. */
     void end(Status status);
 
     /** Returns whether the client has ended the call. */

@@ -60,7 +60,7 @@ record ApiMethod<Q extends Record, A extends Record>(
                 name, kind, List.of(path), MessageType.of(requestType), MessageType.of(answerType), handler);
     }
 
-    /** Returns the answer for a result. If the client ends the call before, the result is cancelled. */
+    /** Returns the answer for a result. If the client ends the call earlier, the result is cancelled. */
     static <T, A> CompletableFuture<A> cancelling(final CompletableFuture<T> result, final Function<T, A> answer) {
         final CompletableFuture<A> answers = result.thenApply(answer);
         final CompletionStage<A> end = answers;

@@ -22,7 +22,7 @@ final class AuthMessages {
     /** A request without content: to enable or disable authentication, to get its status, and to list users or roles. */
     record AuthRequest() {}
 
-    /** An answer that says only that the request was carried out. */
+    /** An answer that says only that the request was executed. */
     record AuthResponse(@Nullable ResponseHeader header) {}
 
     record AuthStatusResponse(

@@ -126,7 +126,7 @@ final class KvService {
         });
     }
 
-    /** Answers after a linearizable query. Then this node has applied the compaction, also as a follower. */
+    /** Answers after a linearizable query. Then this node has applied the compaction, even if it is a follower. */
     private CompletableFuture<CompactionResponse> compact(final StoreAccess access, final CompactionRequest request) {
         return access.command(KvHistory.compact(request.revision()))
                 .thenApply(response -> new CompactionResponse(headers.at(KvResponses.revision(response))))

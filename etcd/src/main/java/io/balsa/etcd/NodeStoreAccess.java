@@ -26,7 +26,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sends requests to the replicated store through the node of this process. Commands go to the leader, whichever node it is. This node
- * answers the queries, also as a follower.
+ * answers the queries, even if it is a follower.
  *
  * <p>Threading: any thread. Futures complete on the thread of the client, which must not be blocked.
  */
@@ -44,7 +44,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
     private final BalsaClient client;
     /** Completes when the store keeps its history. */
     private final CompletableFuture<Void> history = new CompletableFuture<>();
-    /** Why it does not keep it yet. */
+    /** The reason why the store keeps no history yet. */
     private volatile Throwable missingHistory = EtcdError.TIMEOUT.exception();
 
     NodeStoreAccess(final RaftNode node) {

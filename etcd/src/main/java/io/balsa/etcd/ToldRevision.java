@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * The newest revision that this node has told to a client.
+ * The newest revision that this node has reported to a client.
  *
  * <p>The leader answers a write, so a follower can pass the answer on before it has applied the write. A member of etcd applies it first. So its
  * clients expect that a serializable read shows their write, and that a new watch does not.

@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
  * <p>Threading: any thread; requests come from the client's thread, and changes from the hub's.
  */
 final class WatchStream implements ApiCall.Listener<WatchRequest> {
-    /** Id in answers that are about no single watch. */
+    /** Id in answers that do not refer to a single watch. */
     private static final long NO_WATCH = -1;
 
     private final ApiCall<WatchResponse> call;

@@ -28,7 +28,7 @@ public final class ClusterWatch implements AutoCloseable {
     /**
      * Creates a watch. It connects with the first query.
      *
-     * @param addresses of the nodes' client ports, at least one
+     * @param addresses addresses of the nodes' client ports, at least one
      * @param clusterId id of the cluster; 0 for any
      * @param oneProcess whether all nodes share one process, and therefore its processor time and garbage collections
      * @throws IllegalArgumentException if an address is invalid

@@ -18,7 +18,7 @@ public final class RunningCluster implements BenchCluster {
     /**
      * Creates the cluster without connecting; {@link #start} connects.
      *
-     * @param addresses of the client ports of all members, {@code host:port}
+     * @param addresses addresses of the client ports of all members, {@code host:port}
      * @throws IllegalArgumentException if an address is invalid
      */
     public RunningCluster(final List<String> addresses) {

@@ -19,7 +19,7 @@ final class FixedAnswer implements StateMachine, StateSnapshot {
         this(Long.BYTES);
     }
 
-    /** @param length of each answer in bytes, at least 8; the bytes after the index are undefined */
+    /** @param length length of each answer in bytes, at least 8; the bytes after the index are undefined */
     FixedAnswer(final int length) {
         this.length = length;
     }

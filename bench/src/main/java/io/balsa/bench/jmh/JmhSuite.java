@@ -109,7 +109,7 @@ public final class JmhSuite {
         /**
          * Called when a benchmark starts.
          *
-         * @param number of the benchmark, from 1
+         * @param number number of the benchmark, from 1
          * @param name name with parameters
          */
         void onBenchmark(int number, String name);

@@ -35,7 +35,7 @@ public class ReadModeBenchmark {
     }
 
     private static final int PAYLOAD_BYTES = 16;
-    /** Stands for the lease in the protocol. */
+    /** The maximum age that means a lease read in the protocol. */
     private static final long BY_LEASE = -1;
 
     /** What is sent. */

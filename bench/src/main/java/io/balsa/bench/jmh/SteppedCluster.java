@@ -54,7 +54,7 @@ final class SteppedCluster implements AutoCloseable {
     /**
      * Starts the nodes, waits for a leader, and opens a session there.
      *
-     * @param payloadBytes of each command
+     * @param payloadBytes payload length of each command
      */
     SteppedCluster(final int size, final int payloadBytes) throws IOException {
         NODE_EVENTS.setLevel(Level.WARNING);

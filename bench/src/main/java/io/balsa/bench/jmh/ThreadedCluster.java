@@ -31,7 +31,7 @@ final class ThreadedCluster implements AutoCloseable {
 
     private static final int FIRST_PORT = 17_600;
     private static final int SEGMENT_BYTES = 4 << 20;
-    /** The least memory for the events of all sessions, so that the nodes soon use the same memory again. */
+    /** The minimum memory for the events of all sessions, so that the nodes soon use the same memory again. */
     private static final int SESSION_BYTES = MOST_CLIENTS * Events.MAX_LENGTH;
 
     private static final String HOST = "127.0.0.1";

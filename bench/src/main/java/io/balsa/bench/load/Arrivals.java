@@ -7,7 +7,7 @@ package io.balsa.bench.load;
  * communication.
  *
  * @param ratePerSecond mean rate per second, at least 1
- * @param seed of POISSON gaps, 0 for CONSTANT; the same seed gives the same gaps
+ * @param seed seed of POISSON gaps, 0 for CONSTANT; the same seed gives the same gaps
  */
 public record Arrivals(Kind kind, int ratePerSecond, long seed) {
     /** The distribution of the gaps between commands. */

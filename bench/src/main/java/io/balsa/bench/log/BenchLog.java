@@ -31,7 +31,7 @@ public final class BenchLog implements AutoCloseable {
     /**
      * Creates an empty log.
      *
-     * @param payloadLength of each entry in bytes
+     * @param payloadLength payload length of each entry in bytes
      * @throws IOException if the directory cannot be created
      */
     public BenchLog(final int payloadLength) throws IOException {

@@ -33,7 +33,7 @@ public final class ReadComparison implements AutoCloseable {
     /**
      * Creates a full segment.
      *
-     * @param payloadLength of each entry in bytes
+     * @param payloadLength payload length of each entry in bytes
      * @throws IOException if the disk fails
      */
     public ReadComparison(final int payloadLength) throws IOException {

@@ -36,7 +36,7 @@ public final class SyncComparison {
     /**
      * Creates a comparison.
      *
-     * @param payloadLength of each entry in bytes, 1 to {@value #MOST_PAYLOAD_BYTES}
+     * @param payloadLength payload length of each entry in bytes, 1 to {@value #MOST_PAYLOAD_BYTES}
      * @param syncThreads numbers of sync threads to compare, as in {@link NodeSetting#SYNC_THREADS}
      * @param output receives the lines of the result
      */

@@ -27,7 +27,7 @@ public final class BranchProfiler {
      * Creates a profiler.
      *
      * @param ownJar jar that contains this class
-     * @param environment of this machine
+     * @param environment environment of this machine
      * @param directory directory for the pages; created if missing
      * @param progress receives progress messages
      */

@@ -9,6 +9,6 @@ public final class NoSamplesException extends IOException {
     /** Creates the exception. Its message says what to do. */
     NoSamplesException(final String profiled, final ProfileEvent event) {
         super("no samples: profiled=" + profiled + ", event=" + event.word()
-                + "; the event did not happen, or the time was too short: take another --event, or more --seconds");
+                + "; the event did not happen, or the time was too short: use another --event, or more --seconds");
     }
 }

@@ -27,7 +27,7 @@ final class ProfileFailure {
         if (PERF_EVENTS.matcher(failure + printed).find()) {
             return begin
                     + "the kernel does not let this user sample, kernel.perf_event_paranoid expected=1 or less, found="
-                    + paranoid() + "; set it with sysctl, or take --event wall";
+                    + paranoid() + "; set it with sysctl, or use --event wall";
         }
         return begin
                 + printed.lines()

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * <p>The tree uses shares and not numbers of samples, because one profile may have run longer. So the sum of all changes is 0: if one frame
  * loses a share, others gain it. A frame that is missing in one profile has a share of 0 there.
  *
- * @param name of the frame in the profiler's format, without the suffix for its compilation
+ * @param name name of the frame in the profiler's format, without the suffix for its compilation
  * @param shareA share of A's samples that are in this frame or its callees, 0 to 1
  * @param shareB the same for B
  * @param selfA share of A's samples that are in this frame itself

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  * One JMH benchmark.
  *
  * @param name class and method
- * @param parameters of the benchmark
+ * @param parameters parameters of the benchmark
  * @param score mean over all measured iterations
  * @param scoreError half the width of the 99.9% confidence interval over all iterations; null if there were too few
- * @param unit of score and error
+ * @param unit unit of score and error
  * @param allocatedBytesPerOp JMH's gc.alloc.rate.norm
  * @param cpuNsPerOp processor time, without the JIT compiler's; this and the following values are null if the system does not report them
  * @param cpuPressure share of the time during which at least one task on the machine waited for a processor, 0 to 1

@@ -58,7 +58,7 @@ public final class SnapshotRounds implements AutoCloseable {
      *
      * @param settings size and keys of the commands, and how long the warm-up takes
      * @param files directory for raw latencies
-     * @param ratePerSecond of the open loop, at least 1
+     * @param ratePerSecond rate of the open loop, at least 1
      * @param seconds measured duration of each load; must be longer than the snapshot takes
      */
     public SnapshotRounds(

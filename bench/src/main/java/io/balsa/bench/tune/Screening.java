@@ -46,7 +46,7 @@ record Screening(List<Effect> effects, double error, double margin) {
     /**
      * Computes the effects from trials.
      *
-     * @param factors of the design
+     * @param factors factors of the design
      * @throws IllegalStateException if no trial of a block could be measured
      */
     static Screening of(final List<Factor> factors, final List<Trial> trials, final Objective objective) {

@@ -70,7 +70,7 @@ public final class SearchSpace {
         space.values("message", "most bytes of entries in a message", List.of("append.max.bytes"), "64k", "1m", "256k");
         space.values("window", "messages under way to a follower", List.of("inflight.max"), "16", "64", "256");
         space.values("segment", "bytes of a log segment", List.of("segment.bytes"), "256m", "16m", "64m");
-        space.values("commit", "whether commits are told at once", List.of("commit.eager"), "1", "0");
+        space.values("commit", "whether commits are sent at once", List.of("commit.eager"), "1", "0");
         return space;
     }
 

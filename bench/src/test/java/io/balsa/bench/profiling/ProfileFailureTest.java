@@ -33,6 +33,6 @@ class ProfileFailureTest {
         assertThat(ProfileFailure.explain("what: name=x", ProfileEvent.CPU, failure, ""))
                 .startsWith("what: name=x, event=cpu, cause=the kernel does not let this user sample,")
                 .contains("kernel.perf_event_paranoid expected=1 or less, found=")
-                .endsWith("take --event wall");
+                .endsWith("use --event wall");
     }
 }

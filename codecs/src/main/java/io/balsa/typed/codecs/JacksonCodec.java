@@ -71,7 +71,7 @@ public final class JacksonCodec<T> implements Codec<T> {
         try {
             return writer.writeValueAsBytes(value);
         } catch (final JsonProcessingException e) {
-            throw new IllegalArgumentException("no JSON can be made of the object: type=" + type.toCanonical(), e);
+            throw new IllegalArgumentException("the object cannot be written as JSON: type=" + type.toCanonical(), e);
         }
     }
 
@@ -81,7 +81,7 @@ public final class JacksonCodec<T> implements Codec<T> {
             return reader.readValue(bytes);
         } catch (final IOException e) {
             throw new IllegalArgumentException(
-                    "bytes are no JSON of this type: type=" + type.toCanonical() + ", length=" + bytes.length, e);
+                    "bytes are not JSON of this type: type=" + type.toCanonical() + ", length=" + bytes.length, e);
         }
     }
 

@@ -51,7 +51,7 @@ final class SealedTypes extends JacksonAnnotationIntrospector {
         return annotation == null ? type.getSimpleName() : annotation.value();
     }
 
-    /** The annotations of a field are asked for, too. */
+    /** Jackson also calls this for fields, not only for classes. */
     private static boolean isSealed(final Annotated annotated) {
         return annotated instanceof AnnotatedClass && annotated.getRawType().isSealed();
     }

@@ -16,7 +16,7 @@ import java.util.Map;
  * @param startedAt UTC, ISO 8601, to the second
  * @param question the question that was asked; each time a comparison is continued, its look increases by one
  * @param elapsedSeconds duration of the comparison
- * @param blocks least number of forks that were planned for each arm and benchmark; 0 in old records
+ * @param blocks minimum number of forks that were planned for each arm and benchmark; 0 in old records
  * @param settings all settings of the comparison, by key; empty in old records
  * @param armA the arm that is the reference
  * @param armB the arm that is judged: the verdicts say whether it is slower than {@code armA}

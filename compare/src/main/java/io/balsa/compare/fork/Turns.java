@@ -126,7 +126,7 @@ final class Turns implements AutoCloseable {
                         seat.close();
                     }
                 }
-                throw new IOException("a fork lives but never began its first iteration");
+                throw new IOException("a fork is running but never began its first iteration");
             }
             try {
                 final Socket fork = server.accept();

@@ -23,7 +23,7 @@ record ChainedRow(List<Point> points, List<Step> steps) {
     /** Half the width of a 95% interval, in standard errors. */
     private static final double HALF_WIDTH = 1.96;
 
-    /** Least half width of an interval. Times can differ by this much merely because code is placed elsewhere in memory. */
+    /** Minimum half width of an interval. Times can differ by this much merely because code is placed elsewhere in memory. */
     private static final double LEAST_HALF_WIDTH = 0.005;
 
     private static final Comparator<Point> BY_TIME =

@@ -16,7 +16,7 @@ public final class Judge {
      */
     private static final double NEXT_LOOK = 1.3;
 
-    /** The least margin between two sessions. With a smaller margin, nearly all answers would be inconclusive. */
+    /** The minimum margin between two sessions. With a smaller margin, nearly all answers would be inconclusive. */
     private static final double BETWEEN_SESSIONS = Math.log(1.10);
 
     private Judge() {}

@@ -28,7 +28,7 @@ public enum Percentile implements Quantity {
         this.margins = margins;
     }
 
-    /** Returns how many of a hundred operations are at most this slow. */
+    /** Returns the percentile as a number, such as 99. */
     public double percent() {
         return percent;
     }

@@ -10,7 +10,7 @@ final class RankInterval {
     /**
      * Returns the index of the lower end among the sorted estimates, from 0.
      *
-     * @param distribution probability of each value of the statistic, from 0. That of 0 must be at most {@code (1 - confidence) / 2}
+     * @param distribution probability of each value of the statistic, from 0. The probability of 0 must be at most {@code (1 - confidence) / 2}
      */
     static int rank(final double[] distribution, final double confidence) {
         final double tail = (1 - confidence) / 2;

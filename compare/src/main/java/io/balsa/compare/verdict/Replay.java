@@ -67,7 +67,7 @@ public final class Replay {
     }
 
     /**
-     * The results of comparisons, as shares of all.
+     * The results of comparisons, as shares of all comparisons.
      *
      * @param slower a benchmark was reported as slower
      * @param notSlower every benchmark was reported as faster or not slower

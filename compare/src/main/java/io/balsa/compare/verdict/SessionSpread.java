@@ -28,7 +28,7 @@ public record SessionSpread(double sigma, int repetitions, boolean recorded) {
     private static final int KNOWN = 4;
     private static final double GUESS = Math.log(1.05);
 
-    /** The least value from recordings, because a recording may be quiet by chance. */
+    /** The minimum value from recordings, because a recording may be quiet by chance. */
     private static final double LEAST = Math.log(1.01);
 
     /** Squared distances from the means of groups, with the degrees of freedom. */

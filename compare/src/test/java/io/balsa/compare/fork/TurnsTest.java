@@ -16,7 +16,7 @@ class TurnsTest {
         try (Turns turns = new Turns(new Random(1))) {
             assertThatThrownBy(() -> turns.call(List.of(silent), 200))
                     .isInstanceOf(IOException.class)
-                    .hasMessage("a fork lives but never began its first iteration");
+                    .hasMessage("a fork is running but never began its first iteration");
         } finally {
             silent.destroyForcibly();
         }

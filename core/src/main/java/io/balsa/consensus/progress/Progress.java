@@ -4,7 +4,7 @@ package io.balsa.consensus.progress;
  * What a leader knows about one member: the entries in its log, and the next entry to send.
  *
  * <p>Invariant: {@code 0 <= matchIndex < nextIndex}. Entries up to {@code matchIndex} are durable on the member and equal those of the
- * leader. The only exception is a member that has lost entries since. It reports this, or it rejects an append. Entries from
+ * leader. The only exception is a member that has lost entries after it acknowledged them. It reports this, or it rejects an append. Entries from
  * {@code nextIndex} on were not sent yet.
  *
  * <p>In {@link ProgressState#PROBE}, at most one append is unacknowledged. In {@link ProgressState#REPLICATE}, the limits apply, and in

@@ -63,7 +63,7 @@ final class ChangeLog {
     /**
      * Adds a change.
      *
-     * @param flags of {@link ChangeLayout}
+     * @param flags flags of {@link ChangeLayout}
      * @param previous place of the key's previous change, or {@link #NONE}
      * @param entryLength length of the {@link LeafEntry} that directly follows the key in the buffer; 0 if the key did not exist
      * @param ownedBytes length of the chain that belongs to the change from now on

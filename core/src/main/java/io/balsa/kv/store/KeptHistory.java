@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Decides which changes of a store are kept.
  *
- * <p>To forget changes only moves a bound. Their memory is released later, some pages with each transaction.
+ * <p>Forgetting changes only moves a bound. Their memory is released later, some pages with each transaction.
  *
  * <p>Threading: the store's thread.
  */

@@ -187,7 +187,7 @@ public final class RevisionStore implements AutoCloseable {
         return exists;
     }
 
-    /** Removes the entry that {@link #current} has found. The key must not lie in its pages. */
+    /** Removes the entry that {@link #current} has found. The key must not be stored in its pages. */
     private void removeCurrent(final DirectBuffer key, final int keyOffset, final int keyLength) {
         hasChanged |= isOpen;
         attach(current.page(), current.payload(), key, keyOffset, keyLength, 0);

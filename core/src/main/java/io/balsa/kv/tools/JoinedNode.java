@@ -72,7 +72,7 @@ record JoinedNode(Path folder, int nodeId) {
     }
 
     /**
-     * Checks the settings for the next start. Writes the data directory anew, because the folder may have been moved.
+     * Checks the settings for the next start. Updates the path of the data directory, because the folder may have been moved.
      *
      * @throws IllegalArgumentException when a setting is invalid
      */

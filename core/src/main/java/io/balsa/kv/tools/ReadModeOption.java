@@ -25,7 +25,7 @@ final class ReadModeOption implements CommandLine.ITypeConverter<ReadMode> {
             return ReadMode.localWithin(Duration.ofMillis(Long.parseLong(value)));
         } catch (final IllegalArgumentException e) {
             throw new CommandLine.TypeConversionException(
-                    "no such mode: " + value + "; take linearizable, lease, local, or 1 to 86400000 ms");
+                    "no such mode: " + value + "; use linearizable, lease, local, or 1 to 86400000 ms");
         }
     }
 }

@@ -19,7 +19,7 @@ interface Screen extends AutoCloseable {
     @Override
     void close();
 
-    /** Returns a screen for a file or a pipe, where each text follows the previous one. It ends when the reader of the pipe does. */
+    /** Returns a screen for a file or a pipe, where each text follows the previous one. It ends when the reader of the pipe ends. */
     static Screen plain(final PrintStream out) {
         return new Screen() {
             @Override

@@ -69,7 +69,7 @@ final class UsersCommand implements Callable<Integer> {
                     final boolean hasNoPassword,
             @Option(names = "--role", paramLabel = "ROLE", description = "A role of the user; repeat it for more.")
                     final @Nullable List<String> roles,
-            @Option(names = "--no-roles", description = "Take all roles from the user.") final boolean hasNoRoles) {
+            @Option(names = "--no-roles", description = "Remove all roles from the user.") final boolean hasNoRoles) {
         if (name.isEmpty() || name.contains(":")) {
             throw new IllegalArgumentException("not a name for a user: \"" + name
                     + "\"; use 1 character or more, and no colon, which ends the name in --user");
@@ -118,9 +118,9 @@ final class UsersCommand implements Callable<Integer> {
     @Command(description = "Create a role, or change what it permits. Without options, it permits nothing.")
     int role(
             @Parameters(paramLabel = "NAME") final String name,
-            @Option(names = "--read", paramLabel = "PREFIX", description = "Permit to read keys; repeat it for more.")
+            @Option(names = "--read", paramLabel = "PREFIX", description = "Permit reading keys; repeat it for more.")
                     final @Nullable List<String> read,
-            @Option(names = "--write", paramLabel = "PREFIX", description = "Permit to read and write keys.")
+            @Option(names = "--write", paramLabel = "PREFIX", description = "Permit reading and writing keys.")
                     final @Nullable List<String> write) {
         if (name.isEmpty() || name.equals(KvRights.ROOT)) {
             throw new IllegalArgumentException("not a name for a role: \"" + name

@@ -15,7 +15,7 @@ final class DirectMemory {
     /**
      * Replaces a buffer with a larger one. The content is copied to the same position, and the old buffer is freed.
      *
-     * @param capacity in bytes, more than that of the old buffer
+     * @param capacity capacity in bytes, more than that of the old buffer
      * @return null if the process may not use more direct memory; the old buffer is then unchanged
      */
     static @Nullable ByteBuffer tryReplace(final ByteBuffer smaller, final int capacity) {

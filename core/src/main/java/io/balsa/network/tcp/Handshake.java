@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. Ownership: a returned buffer is borrowed until the next call on the same object.
  */
 final class Handshake {
-    /** Most bytes of text in a Refused message. */
+    /** Maximum number of bytes of text in a Refused message. */
     static final int MAX_REASON_LENGTH = 512;
     /** Length of a Hello in bytes. */
     static final int HELLO_LENGTH = PeerMessage.BLOCK_OFFSET + HelloEncoder.BLOCK_LENGTH;

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * @param receiveBufferBytes size of the receive buffer for each peer. It grows for a single longer message
  * @param socketSendBufferBytes SO_SNDBUF; 0 for the operating system's default, which adapts
  * @param socketReceiveBufferBytes SO_RCVBUF; 0 for the operating system's default
- * @param maxPendingHandshakes most connections whose handshake is not complete, at least 1
+ * @param maxPendingHandshakes maximum number of connections whose handshake is not complete, at least 1
  * @param handshakeTimeoutNs longest time from the start of a connection to the end of its handshake, which takes three round trips with TLS
  * @param reconnectMinNs shortest pause before the next attempt to connect; it doubles with each failure
  * @param reconnectMaxNs longest pause

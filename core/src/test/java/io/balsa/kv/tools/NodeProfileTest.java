@@ -86,7 +86,7 @@ class NodeProfileTest {
         assertThatThrownBy(profile::effectiveProperties)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("idle.spin.us=1000001")
-                .hasMessageContaining("take 0 to 1000000");
+                .hasMessageContaining("use 0 to 1000000");
     }
 
     @Test

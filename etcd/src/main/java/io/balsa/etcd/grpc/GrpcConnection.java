@@ -46,7 +46,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
     /** Each header field counts this much besides its name and value (RFC 9113, section 6.5.2). */
     private static final int FIELD_OVERHEAD_BYTES = 32;
 
-    /** Only frames without answers get beyond the limit of the channel. A client that asks for so many and reads none is disconnected. */
+    /** Only frames that contain no answers can exceed the limit of the channel. A client that asks for so many and reads none is disconnected. */
     private static final int MAX_UNREAD_BYTES = 4 << 20;
 
     final FrameWriter frames;
@@ -91,7 +91,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
         }
     }
 
-    /** Closes a connection whose task has failed. Otherwise, a call could stand still, or continue after a lost answer. */
+    /** Closes a connection whose task has failed. Otherwise, a call could stall, or continue after a lost answer. */
     static void abort(final Channel channel, final Throwable cause) {
         final var unused = channel.close();
         LOGGER.log(System.Logger.Level.WARNING, "a connection fails", cause);

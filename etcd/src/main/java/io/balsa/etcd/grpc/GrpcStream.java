@@ -165,7 +165,7 @@ public final class GrpcStream {
         return hasRoom(bytes);
     }
 
-    /** An answer that the client accepts at once may use the reserve. So clients that stand still do not hold up the others. */
+    /** An answer that the client accepts at once may use the reserve. So stalled clients do not delay the others. */
     private boolean hasRoom(final long bytes) {
         final long unsent = unsentBytes.get();
         final boolean isAccepted = unsent + bytes <= windowBytes() && connection.isWritable();

@@ -124,7 +124,7 @@ public final class BinaryReader {
         return field.constants[(int) number];
     }
 
-    /** Reads a length prefix, and moves behind the bytes that it announces. */
+    /** Reads a length prefix, and skips the bytes that it announces. */
     private int readLength() {
         final long length = readVarint();
         if (length < 0 || length > end - at) {

@@ -3,7 +3,7 @@ package io.balsa.etcd.protobuf;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of fields, which decide about both formats. */
+/** The kinds of fields, which determine the encoding in both formats. */
 enum FieldKind {
     /** A 64-bit integer. */
     LONG(0, 0L),

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class MessageField {
     final int number;
     final String name;
-    /** The name with which JSON texts may call the field as well. */
+    /** The alternative name of the field in JSON. */
     final String camelName;
 
     final FieldKind kind;

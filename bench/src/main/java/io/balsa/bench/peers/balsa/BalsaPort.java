@@ -20,7 +20,7 @@ final class BalsaPort implements PeerClient, ReplyHandler {
     private static final int RETAINED_COMMANDS = 512;
     private static final int LEAST_RETAINED_BYTES = 4 << 20;
     private static final int BUFFER_BYTES = 256 << 10;
-    /** Limits of a client that shares the others with many. */
+    /** Minimum limits of one client, if many clients share the load. */
     private static final int LEAST_OUTSTANDING = 16;
 
     private static final int LEAST_BUFFER_BYTES = 16 << 10;

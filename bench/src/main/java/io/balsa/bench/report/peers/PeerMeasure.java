@@ -56,7 +56,7 @@ enum PeerMeasure {
         };
     }
 
-    /** Returns whether the machine has told this figure. */
+    /** Returns whether the machine has reported this figure. */
     boolean isKnown(final LoadFigures figures) {
         return this != MEMORY || figures.nodeBytes() > 0;
     }

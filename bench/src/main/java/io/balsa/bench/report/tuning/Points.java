@@ -58,7 +58,7 @@ record Points(List<Point> screen, List<Point> candidates) {
     /**
      * A point.
      *
-     * @param name of the candidate or trial
+     * @param name name of the candidate or trial
      * @param words name and changes
      * @param trials number of its trials
      * @param front whether no other candidate is at least as good in all figures and better in one

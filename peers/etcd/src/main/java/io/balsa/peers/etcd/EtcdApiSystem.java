@@ -20,7 +20,7 @@ abstract class EtcdApiSystem implements StoreSystem {
     static final int CLIENT_PORT = 0;
     static final int PEER_PORT = 1;
 
-    /** The most that etcd accepts in a transaction. */
+    /** The maximum that etcd accepts in a transaction. */
     private static final int KEYS_PER_TXN = 128;
 
     private static final int OUTSTANDING_TXNS = 8;
