@@ -3,6 +3,7 @@ package io.balsa.kv.tools;
 import io.balsa.client.ClientException;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
+import io.balsa.disk.PathText;
 import io.balsa.network.FreePorts;
 import io.balsa.network.OwnHost;
 import io.balsa.node.Member;
@@ -21,8 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -39,13 +42,15 @@ final class JoinCommand implements Callable<Integer> {
     /** Settings that a file of another member may contain, and that are not valid for the new node. */
     private static final List<String> OTHERS_KEYS = List.of("node.id", "members", "first.members", "data.dir");
 
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)(localhost|127(\\.\\d+){3}|\\[?::1]?):\\d+");
+
     private final Supplier<Path> folder;
     private final UserOption user;
     private final Duration startTimeout;
     private final PrintStream out;
 
     @Option(
-            names = "--seed",
+            names = {"--seed", "--at"},
             required = true,
             paramLabel = "ADDRESSES",
             description = "Client address of any member, as HOST:PORT; more are separated by commas.")
@@ -88,6 +93,7 @@ final class JoinCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        CommandLines.checkAtLeast("--node-id", nodeId == 0 ? null : nodeId, 1);
         final boolean isNew;
         final ClusterProcesses cluster;
         final ClusterLock lock = ClusterLock.take(folder.get());
@@ -150,15 +156,25 @@ final class JoinCommand implements Callable<Integer> {
                     + "; add a node to it with: cluster add, or use another folder with --dir");
         }
         final Properties settings = givenSettings();
-        final TlsConfig tls = TlsConfig.ofProperties(settings);
+        final NodeConfig given = preliminary(settings, "localhost:1:2");
+        final TlsConfig tls = given.tls();
         if (tls.mode() != TlsMode.OFF && nodeId == 0) {
             throw new IllegalArgumentException(
                     "a node with TLS needs the id that its certificate names; add --node-id");
         }
         ClusterTls.useForJoined(tls);
-        final Seed seed = askSeeds(Long.parseLong(settings.getProperty("cluster.id", "0")));
-        settings.setProperty("advertise", address(settings.getProperty("advertise"), seed));
-        check(settings, seed);
+        final Seed seed = askSeeds(settings.containsKey("cluster.id") ? given.clusterId() : 0);
+        final @Nullable String chosen = settings.getProperty("advertise");
+        final String address = address(chosen, seed);
+        settings.setProperty("advertise", address);
+        final NodeConfig node = preliminary(settings, address);
+        check(node, seed);
+        if (chosen != null) {
+            requireOwnAddress(
+                    node.self(),
+                    Stream.concat(Stream.of(seed.address().strip()), seed.otherMembers().stream())
+                            .toList());
+        }
         settings.putAll(new ClusterMembers(seeds, seed.clusterId(), user, out).join(nodeId));
         try {
             return JoinedNode.create(
@@ -189,11 +205,17 @@ final class JoinCommand implements Callable<Integer> {
         // The node may start in another working directory.
         for (final String key : settings.stringPropertyNames()) {
             if (key.matches("(etcd\\.)?tls\\.(certificate|key|authorities)|archive\\.dir")) {
-                settings.setProperty(
-                        key, Path.of(settings.getProperty(key)).toAbsolutePath().toString());
+                settings.setProperty(key, absolute(settings.getProperty(key)));
             }
         }
         return settings;
+    }
+
+    /** Keeps a text that is not a plain path, such as {@code ~/balsa}, so that the check of the settings finds it. */
+    private static String absolute(final String text) {
+        final Path path = PathText.parse(text);
+        final boolean isPlain = !text.isEmpty() && NodeConfig.settingOf(path).equals(path.toString());
+        return isPlain ? NodeConfig.settingOf(path.toAbsolutePath()) : text;
     }
 
     private Seed askSeeds(final long clusterId) {
@@ -201,8 +223,10 @@ final class JoinCommand implements Callable<Integer> {
         for (final String address : seeds.split(",", -1)) {
             try (StatusProbe probe = StatusProbe.of(address, clusterId)) {
                 final StatusReport report = probe.ask(PROBE_TIMEOUT);
-                return new Seed(
-                        address, report.clusterId(), probe.otherMembers().values());
+                final Map<Integer, String> others = new LinkedHashMap<>(probe.otherMembers());
+                // An earlier attempt may have made this node a learner.
+                others.remove(nodeId);
+                return new Seed(address, report.clusterId(), others.values());
             } catch (final ClientException e) {
                 problems.add(e.getMessage());
             }
@@ -239,16 +263,39 @@ final class JoinCommand implements Callable<Integer> {
         }
     }
 
-    /** Checks the settings with preliminary ids, and that the node can open its ports. */
-    private void check(final Properties settings, final Seed seed) {
+    /** Checks and returns the settings, with preliminary values for those that the cluster decides. */
+    private NodeConfig preliminary(final Properties settings, final String address) {
         final Properties trial = new Properties();
+        trial.setProperty("cluster.id", "1");
         trial.putAll(settings);
-        trial.setProperty("cluster.id", Long.toString(seed.clusterId()));
+        trial.setProperty("advertise", address);
         trial.setProperty("node.id", Integer.toString(nodeId == 0 ? 1 : nodeId));
         trial.setProperty("first.members", "1");
         trial.setProperty("data.dir", "data");
-        final NodeConfig node = ServerProgram.configOf(trial);
-        final String mismatch = node.tls().mismatch(node.clusterId(), node.nodeId());
+        return ServerProgram.configOf(trial);
+    }
+
+    /**
+     * Checks that the members and their clients would reach the node at its address.
+     *
+     * @param members client addresses of the members
+     */
+    static void requireOwnAddress(final Member node, final List<String> members) {
+        if (members.contains(node.clientAddress())) {
+            throw new IllegalArgumentException("a member has this address: advertise=" + node.address()
+                    + "; name the address of this machine, or remove that member first");
+        }
+        final Predicate<String> isLoopback = LOOPBACK.asMatchPredicate();
+        if (isLoopback.test(node.clientAddress()) && !members.stream().allMatch(isLoopback)) {
+            throw new IllegalArgumentException(
+                    "other machines cannot connect to this address: advertise=" + node.address() + ", members="
+                            + members + "; name an address in their network, or omit --advertise");
+        }
+    }
+
+    /** Checks that the certificate fits, and that the node can open its ports. */
+    private static void check(final NodeConfig node, final Seed seed) {
+        final String mismatch = node.tls().mismatch(seed.clusterId(), node.nodeId());
         if (mismatch != null) {
             throw new IllegalArgumentException(mismatch);
         }

@@ -1,0 +1,62 @@
+package io.balsa.kv.tools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.node.Member;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the mistakes that {@code join} must find before it changes the cluster. */
+class JoinCommandTest {
+    private static final List<String> MEMBERS = List.of("10.0.0.1:7401", "10.0.0.2:7401");
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--at   | --node-id=-2             | out of range: --node-id=-2",
+                "--seed | --set=cluster.id=seven   | setting is not a number: cluster.id=seven",
+                "--seed | --set=archive.dir=~/copy | not a plain path: archive.dir=~/copy",
+                "--seed | --set=archive.dir=       | setting is empty: archive.dir",
+                "--seed | --set=segmnt.bytes=1m    | did you mean segment.bytes?",
+            })
+    void shouldNameAWrongSettingBeforeItAsksTheSeeds(
+            final String seed, final String option, final String expected, @TempDir final Path folder) {
+        final StringWriter errors = new StringWriter();
+
+        final int exitCode = ClusterProgram.commandLine(System.out)
+                .setErr(new PrintWriter(errors, true))
+                .execute("join", seed, "127.0.0.1:1", option, "--dir", folder.toString());
+
+        assertThat(errors.toString()).contains(expected).hasLineCount(1);
+        assertThat(exitCode).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"localhost", "127.0.1.1", "[::1]"})
+    void shouldRejectALoopbackAddressWhenAMemberIsElsewhere(final String host) {
+        final Member node = new Member(4, host, 7400, 7401);
+
+        assertThatThrownBy(() -> JoinCommand.requireOwnAddress(node, MEMBERS))
+                .hasMessageStartingWith("other machines cannot connect to this address: advertise=" + host);
+        assertThatCode(() -> JoinCommand.requireOwnAddress(node, List.of("127.0.0.1:7403", "localhost:7405")))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldRejectTheAddressOfAMember() {
+        assertThatThrownBy(() -> JoinCommand.requireOwnAddress(new Member(4, "10.0.0.2", 7400, 7401), MEMBERS))
+                .hasMessageStartingWith("a member has this address: advertise=10.0.0.2:7400:7401");
+        assertThatCode(() -> JoinCommand.requireOwnAddress(new Member(4, "10.0.0.2", 7402, 7403), MEMBERS))
+                .doesNotThrowAnyException();
+    }
+}
