@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -118,7 +119,10 @@ final class ChannelFile implements DiskFile {
         try {
             return new Mapping(channel.map(FileChannel.MapMode.READ_ONLY, 0, length));
         } catch (final IOException e) {
-            throw failed(e, "map", path);
+            final IOException failed = failed(e, "map", path);
+            final boolean hasOtherCause =
+                    e instanceof ClosedChannelException || e.getCause() instanceof OutOfMemoryError;
+            throw hasOtherCause ? failed : new MappingRefusedException(failed);
         }
     }
 

@@ -54,13 +54,20 @@ public final class StorageException extends RuntimeException {
      * @param what the failed operation, for example {@code hard state cannot be created}
      */
     public static StorageException of(final String what, final Path path, final IOException e) {
-        return e instanceof DiskFullException
-                ? new StorageException(
-                        "disk is full: " + what + ", path=" + path + "; free space there and try again", e)
-                : new StorageException(
-                        what + ": path=" + path + ", reason=" + e.getClass().getSimpleName() + ": " + e.getMessage()
-                                + "; check that the disk works, that the user who runs the node has write access, and"
-                                + " that the process may open enough files (ulimit -n)",
-                        e);
+        if (e instanceof DiskFullException) {
+            return new StorageException(
+                    "disk is full: " + what + ", path=" + path + "; free space there and try again", e);
+        }
+        if (e instanceof MappingRefusedException) {
+            return new StorageException(
+                    what + ": path=" + path + ", reason=" + e.getMessage()
+                            + "; use a file system that maps files into memory, such as ext4 or xfs",
+                    e);
+        }
+        return new StorageException(
+                what + ": path=" + path + ", reason=" + e.getClass().getSimpleName() + ": " + e.getMessage()
+                        + "; check that the disk works, that the user who runs the node has write access, and"
+                        + " that the process may open enough files (ulimit -n)",
+                e);
     }
 }

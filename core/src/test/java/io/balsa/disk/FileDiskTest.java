@@ -3,6 +3,7 @@ package io.balsa.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.testing.ChildJvm;
@@ -122,6 +123,19 @@ class FileDiskTest {
             assertThatThrownBy(() -> file.read(64, ByteBuffer.allocate(10)))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("read failed: file=" + unreadable + ", offset=64, reason=");
+        }
+    }
+
+    @Test
+    void shouldAskForAnotherFileSystemWhenAFileCannotBeMapped() throws IOException {
+        // Like some user-space file systems, sysfs maps no files.
+        final Path path = Path.of("/sys/devices/system/cpu/online");
+        assumeTrue(Files.isReadable(path) && Files.getFileStore(path).type().equals("sysfs") && Files.size(path) > 0);
+        try (DiskFile file = new FileDisk().openToRead(path)) {
+            final IOException refusal = catchIOException(() -> file.map(1));
+
+            assertThat(StorageException.of("the log cannot be read", path, refusal))
+                    .hasMessageEndingWith("; use a file system that maps files into memory, such as ext4 or xfs");
         }
     }
 
