@@ -88,6 +88,8 @@
             <validValue name="REMOVE" description="The node is not a member">3</validValue>
             <validValue name="JOIN"
                         description="A new node is a learner; with node id 0, the leader chooses an unused id, also for a repeated request">4</validValue>
+            <validValue name="REQUIRE_ZONES" description="Commits need voters in two zones; the node id is ignored">5</validValue>
+            <validValue name="LIFT_ZONES" description="Commits need only a majority; the node id is ignored">6</validValue>
         </enum>
     </types>
 
@@ -201,6 +203,8 @@
                description="Number of members whose state differs from that of the node; older releases end the block before this field"/>
         <field name="equalStateIndex" id="38" type="int64" description="Last index at which these states were equal, 0 for none"/>
         <field name="differentStateIndex" id="39" type="int64" description="First index at which they differed, 0 for none"/>
+        <field name="zone" id="50" type="int32" description="Zone of the node, 0 for none; older releases end the block before this field"/>
+        <field name="needsTwoZones" id="51" type="int32" description="1 if commits need two zones at appliedIndex, 0 if not"/>
         <data name="dataDirectory" id="27" type="text"/>
     </sbe:message>
 

@@ -73,4 +73,8 @@
         <field name="timeMs" id="1" type="int64"
                description="Milliseconds since 1970, UTC, for the commands after this entry; an earlier time than the current one has no effect"/>
     </sbe:message>
+    <sbe:message name="ZoneRuleEntry" id="8"
+                 description="Payload of a MEMBERSHIP entry that changes no member; the leader writes it only if all members have a zone">
+        <field name="needsTwoZones" id="1" type="uint8" description="1 if commits need voters in two zones from now on, 0 if not"/>
+    </sbe:message>
 </sbe:messageSchema>

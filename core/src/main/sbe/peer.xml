@@ -14,12 +14,13 @@
       3   the origins of logs; also the limit for responses and the version of commands from the log (entry.xml), which need no message
       4   hashes of the state
       5   addresses that members announce
+      6   zones of the members; also the rule that commits need two zones (entry.xml)
 
   Each message of the Raft algorithm starts with the id of its Raft group, at offset 0 of the block. The length of each block,
   and of everything before it, is a multiple of 8 bytes. So the entries after a block are aligned.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.balsa.codec.sbe.peer" id="1001" version="5" semanticVersion="5.0"
+                   package="io.balsa.codec.sbe.peer" id="1001" version="6" semanticVersion="6.0"
                    description="Messages between the members of a cluster" byteOrder="littleEndian">
     <types>
         <composite name="messageHeader" description="Type of the message that follows, and the length of its block">
@@ -91,6 +92,11 @@
                description="Last index up to which the sender's log is durable and committed"/>
         <field name="rememberedIndex" id="3" type="int64"
                description="Highest heldIndex that the sender ever received from the receiver, 0 for none"/>
+    </sbe:message>
+
+    <sbe:message name="Zone" id="25" sinceVersion="6" blockLength="8" description="Sent before each IndexReport, and from time to time, by a node that has a zone">
+        <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
+        <field name="zone" id="2" type="int32" description="Zone of the sender as long as this connection lasts, from 1"/>
     </sbe:message>
 
     <sbe:message name="LogOrigin" id="6" sinceVersion="3" blockLength="32"

@@ -61,7 +61,8 @@
         <field name="fromOffset" id="2" type="int32" description="Offset of its frame in the segment"/>
     </sbe:message>
     <sbe:message name="SnapshotHead" id="5" description="Start of a snapshot; describes the part of the log that the snapshot replaces">
-        <field name="formatVersion" id="1" type="uint16" description="Format version of the whole snapshot"/>
+        <field name="formatVersion" id="1" type="uint16"
+               description="Format version of the whole snapshot. The highest bit is set if commits need two zones, so older releases reject the snapshot"/>
         <field name="commandVersion" id="14" type="uint16"
                description="Command version at lastIndex. The first release reads both versions as one number, so it rejects a snapshot whose command version is not 0"/>
         <field name="nodeId" id="2" type="int32" description="Node that created the snapshot; other nodes can have copies"/>

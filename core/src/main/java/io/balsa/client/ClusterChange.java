@@ -63,6 +63,19 @@ public final class ClusterChange {
         return settings;
     }
 
+    /**
+     * Requires or lifts the rule that a commit needs voters in two zones. To require it, all members must run and have the setting {@code zone}.
+     * It can be lifted while a zone is away, as long as a majority runs. From the request on, writes may be in only one zone, even if the request
+     * fails.
+     *
+     * @return the members after the change, such as {@code voters=(1 2 3) two_zones}
+     * @throws ClientException as for {@link #send}
+     */
+    public static String twoZones(final ClientConfig config, final boolean isNeeded) {
+        final ClusterOperation operation = isNeeded ? ClusterOperation.REQUIRE_ZONES : ClusterOperation.LIFT_ZONES;
+        return LeaderRequest.send(config, operation.name(), new Question(operation, 0));
+    }
+
     private record Question(ClusterOperation operation, int nodeId) implements LeaderRequest.Question<String> {
         @Override
         public void encode(final RequestEncoder encoder, final SendBuffer out) {

@@ -246,8 +246,8 @@ final class RequestPump implements Runnable, ReplyHandler {
     private LeaderDiskFullException diskFull() {
         return new LeaderDiskFullException(
                 "command refused, it was not applied: the disk or the memory of the leader is full,"
-                        + " or the disks of a majority are: leader="
-                        + client.leaderAddress() + "; free space there and send it again");
+                        + " or the disks of a majority are, or a zone that commits need is away: leader="
+                        + client.leaderAddress() + "; free space there or check the zones, and send it again");
     }
 
     private RequestQueue queueOf(final Request request) {

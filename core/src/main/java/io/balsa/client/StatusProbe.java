@@ -339,6 +339,7 @@ public final class StatusProbe implements AutoCloseable {
     }
 
     private static StatusReport decode(final StatusReplyDecoder reply, final int blockLength) {
+        final boolean hasZone = holds(blockLength, StatusReplyDecoder.needsTwoZonesEncodingOffset(), Integer.BYTES);
         return new StatusReport(
                 reply.clusterId(),
                 reply.nodeId(),
@@ -382,7 +383,9 @@ public final class StatusProbe implements AutoCloseable {
                 holds(blockLength, StatusReplyDecoder.differentStateIndexEncodingOffset(), Long.BYTES)
                         ? new StateDifference(
                                 reply.differentStates(), reply.equalStateIndex(), reply.differentStateIndex())
-                        : StateDifference.NONE);
+                        : StateDifference.NONE,
+                hasZone ? reply.zone() : 0,
+                hasZone && reply.needsTwoZones() != 0);
     }
 
     private static TimeDistribution times(

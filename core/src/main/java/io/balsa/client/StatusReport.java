@@ -44,6 +44,8 @@ import io.balsa.monitoring.TimeDistribution;
  * @param syncTimes times of the log syncs
  * @param stateAgeNs time since the node's state contained everything that was committed, in nanoseconds; -1 if not known
  * @param stateDifference members whose state differs from that of the node
+ * @param zone zone of the node, 0 for none
+ * @param needsTwoZones whether commits need voters in two zones, as far as the node has applied the log
  */
 public record StatusReport(
         long clusterId,
@@ -81,8 +83,10 @@ public record StatusReport(
         TimeDistribution commitTimes,
         TimeDistribution syncTimes,
         long stateAgeNs,
-        StateDifference stateDifference) {
-    /** Creates a report that has no log origin, command versions, times or state differences. */
+        StateDifference stateDifference,
+        int zone,
+        boolean needsTwoZones) {
+    /** Creates a report that has no log origin, command versions, times, state differences or zones. */
     public StatusReport(
             final long clusterId,
             final int nodeId,
@@ -149,6 +153,8 @@ public record StatusReport(
                 TimeDistribution.EMPTY,
                 TimeDistribution.EMPTY,
                 -1,
-                StateDifference.NONE);
+                StateDifference.NONE,
+                0,
+                false);
     }
 }

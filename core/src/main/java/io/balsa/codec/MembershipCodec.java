@@ -6,6 +6,8 @@ import io.balsa.codec.sbe.entry.MembershipOperation;
 import io.balsa.codec.sbe.entry.MembershipTransition;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
+import io.balsa.codec.sbe.entry.ZoneRuleEntryDecoder;
+import io.balsa.codec.sbe.entry.ZoneRuleEntryEncoder;
 import io.balsa.consensus.membership.MembershipChange;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -22,6 +24,8 @@ import org.agrona.MutableDirectBuffer;
  *   +--------------------+------------+------------+------------+--------+-----------+--------+-- ...
  * </pre>
  *
+ * <p>The changes of {@link MembershipChange#twoZones} are a {@code ZoneRuleEntry} instead. A node of the first release stops at it.
+ *
  * <p>Threading: one thread at a time. Ownership: buffers are borrowed for the call.
  */
 public final class MembershipCodec {
@@ -32,6 +36,7 @@ public final class MembershipCodec {
             + MembershipEntryDecoder.BLOCK_LENGTH
             + MembershipEntryDecoder.OperationsDecoder.sbeHeaderSize();
     private static final int OPERATION_LENGTH = MembershipEntryDecoder.OperationsDecoder.sbeBlockLength();
+    private static final int ZONE_RULE_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + ZoneRuleEntryDecoder.BLOCK_LENGTH;
 
     private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
     private final MessageHeaderDecoder headerDecoder = new MessageHeaderDecoder();
@@ -40,7 +45,9 @@ public final class MembershipCodec {
 
     /** Returns the number of bytes that {@link #encode} writes for a change. */
     public static int encodedLength(final MembershipChange change) {
-        return OPERATIONS_OFFSET + change.operationCount() * OPERATION_LENGTH;
+        return change.setsZoneRule()
+                ? ZONE_RULE_LENGTH
+                : OPERATIONS_OFFSET + change.operationCount() * OPERATION_LENGTH;
     }
 
     /**
@@ -50,6 +57,12 @@ public final class MembershipCodec {
      * @throws IllegalArgumentException if the change has more than {@link #MAX_OPERATIONS} operations
      */
     public int encode(final MembershipChange change, final MutableDirectBuffer buffer, final int offset) {
+        if (change.setsZoneRule()) {
+            new ZoneRuleEntryEncoder()
+                    .wrapAndApplyHeader(buffer, offset, headerEncoder)
+                    .needsTwoZones((short) (change.needsTwoZones() ? 1 : 0));
+            return ZONE_RULE_LENGTH;
+        }
         final int count = change.operationCount();
         if (count > MAX_OPERATIONS) {
             throw new IllegalArgumentException(
@@ -74,6 +87,14 @@ public final class MembershipCodec {
         require(length >= MessageHeaderDecoder.ENCODED_LENGTH, "length", length);
         headerDecoder.wrap(buffer, offset);
         require(headerDecoder.schemaId() == MembershipEntryDecoder.SCHEMA_ID, "schemaId", headerDecoder.schemaId());
+        if (headerDecoder.templateId() == ZoneRuleEntryDecoder.TEMPLATE_ID) {
+            require(length >= ZONE_RULE_LENGTH, "length", length);
+            final short code = new ZoneRuleEntryDecoder()
+                    .wrapAndApplyHeader(buffer, offset, headerDecoder)
+                    .needsTwoZones();
+            require(code <= 1, "needsTwoZones", code);
+            return MembershipChange.twoZones(code == 1);
+        }
         require(
                 headerDecoder.templateId() == MembershipEntryDecoder.TEMPLATE_ID,
                 "templateId",

@@ -172,7 +172,7 @@ public final class Raft implements RaftInput {
      * <p>While only one zone has running voters, nothing is committed. This also applies if all voters of the other zones have lost entries:
      * they return only after a new leader has committed an entry. Disable group commit until then.
      *
-     * @see io.balsa.consensus.quorum.ZoneQuorum
+     * <p>{@link Membership#needsTwoZones} enables it for each new leader. That leader must disable it to lift the rule without a second zone.
      */
     public void groupCommit(final boolean on) {
         tracker.groupCommit(on);

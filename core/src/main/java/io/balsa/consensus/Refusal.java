@@ -48,6 +48,8 @@ public final class Refusal {
     public static final int NOT_CAUGHT_UP = -18;
     /** The new node cannot apply the active command version and would stop. A node returns this reason, never the core. */
     public static final int TOO_OLD = -19;
+    /** Commits would need two zones, but the zones of the members do not allow that. A node returns this reason, never the core. */
+    public static final int ZONES = -20;
 
     private static final String[] NAMES = {
         "NOT_LEADER",
@@ -68,7 +70,8 @@ public final class Refusal {
         "TOO_MANY_WITNESSES",
         "NOT_CONNECTED",
         "NOT_CAUGHT_UP",
-        "TOO_OLD"
+        "TOO_OLD",
+        "ZONES"
     };
 
     private Refusal() {}

@@ -18,4 +18,11 @@ public interface IndexReportHandler {
      * @param commandVersion the newest command version that the peer accepts
      */
     void onIndexReport(int from, long heldIndex, long rememberedIndex, int commandVersion);
+
+    /**
+     * A peer reports its zone, directly before its index. A peer without a zone reports none.
+     *
+     * @param zone from 1
+     */
+    default void onZone(final int from, final int zone) {}
 }

@@ -25,6 +25,7 @@ import io.balsa.codec.sbe.peer.VoteReplyDecoder;
 import io.balsa.codec.sbe.peer.VoteReplyFlagsDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestFlagsDecoder;
+import io.balsa.codec.sbe.peer.ZoneDecoder;
 import io.balsa.consensus.RaftInput;
 import io.balsa.log.LogStore;
 import io.balsa.log.Origin;
@@ -76,6 +77,7 @@ public final class PeerDispatcher implements FrameHandler {
     private final LogOriginDecoder logOrigin = new LogOriginDecoder();
     private final StateHashDecoder stateHash = new StateHashDecoder();
     private final AnnouncementDecoder announcement = new AnnouncementDecoder();
+    private final ZoneDecoder zone = new ZoneDecoder();
 
     /**
      * Creates the dispatcher of a group.
@@ -232,6 +234,7 @@ public final class PeerDispatcher implements FrameHandler {
             case LogOriginDecoder.TEMPLATE_ID -> LogOriginDecoder.BLOCK_LENGTH;
             case StateHashDecoder.TEMPLATE_ID -> StateHashDecoder.BLOCK_LENGTH;
             case AnnouncementDecoder.TEMPLATE_ID -> AnnouncementDecoder.BLOCK_LENGTH;
+            case ZoneDecoder.TEMPLATE_ID -> ZoneDecoder.BLOCK_LENGTH;
             case SnapshotRequestDecoder.TEMPLATE_ID -> SnapshotRequestDecoder.BLOCK_LENGTH;
             case SnapshotOfferDecoder.TEMPLATE_ID -> SnapshotOfferDecoder.BLOCK_LENGTH;
             case SnapshotPullDecoder.TEMPLATE_ID -> SnapshotPullDecoder.BLOCK_LENGTH;
@@ -269,6 +272,7 @@ public final class PeerDispatcher implements FrameHandler {
             case IndexReportDecoder.TEMPLATE_ID -> onIndexReport(from, buffer, block);
             case StateHashDecoder.TEMPLATE_ID -> onStateHash(from, buffer, block);
             case AnnouncementDecoder.TEMPLATE_ID -> onAnnouncement(buffer, block);
+            case ZoneDecoder.TEMPLATE_ID -> onZone(from, buffer, block);
             case SnapshotRequestDecoder.TEMPLATE_ID -> onSnapshotRequest(from, buffer, block);
             case SnapshotOfferDecoder.TEMPLATE_ID -> snapshots.onOffer(from, buffer, block);
             case SnapshotPullDecoder.TEMPLATE_ID -> snapshots.onPull(from, buffer, block);
@@ -454,6 +458,15 @@ public final class PeerDispatcher implements FrameHandler {
             return "number out of range";
         }
         indexReports.onIndexReport(from, heldIndex, rememberedIndex, commandVersion);
+        return null;
+    }
+
+    private @Nullable String onZone(final int from, final DirectBuffer buffer, final int block) {
+        final int number = zone.wrap(buffer, block, ZoneDecoder.BLOCK_LENGTH, 0).zone();
+        if (number < 1) {
+            return "number out of range";
+        }
+        indexReports.onZone(from, number);
         return null;
     }
 

@@ -9,6 +9,7 @@ import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
 import io.balsa.codec.sbe.peer.StateHashDecoder;
+import io.balsa.codec.sbe.peer.ZoneDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
@@ -77,6 +78,7 @@ public final class PeerMessage {
             case LogOriginDecoder.TEMPLATE_ID -> ProtocolVersions.LOG_ORIGINS;
             case StateHashDecoder.TEMPLATE_ID -> ProtocolVersions.STATE_HASHES;
             case AnnouncementDecoder.TEMPLATE_ID -> ProtocolVersions.ANNOUNCEMENTS;
+            case ZoneDecoder.TEMPLATE_ID -> ProtocolVersions.ZONES;
             default -> ProtocolVersions.FIRST;
         };
     }

@@ -12,6 +12,7 @@ import io.balsa.codec.sbe.peer.StateHashEncoder;
 import io.balsa.codec.sbe.peer.TimeoutNowEncoder;
 import io.balsa.codec.sbe.peer.VoteReplyEncoder;
 import io.balsa.codec.sbe.peer.VoteRequestEncoder;
+import io.balsa.codec.sbe.peer.ZoneEncoder;
 import io.balsa.consensus.Taken;
 import io.balsa.log.LogRange;
 import io.balsa.log.LogStore;
@@ -49,6 +50,7 @@ public class PeerPublisher {
     private final SnapshotRequestEncoder snapshotRequest = new SnapshotRequestEncoder();
     private final IndexReportEncoder indexReport = new IndexReportEncoder();
     private final StateHashEncoder stateHash = new StateHashEncoder();
+    private final ZoneEncoder zone = new ZoneEncoder();
 
     /**
      * Creates the publisher of a group.
@@ -247,6 +249,14 @@ public class PeerPublisher {
                 .rememberedIndex(rememberedIndex)
                 .commandVersion(commandVersion);
         return sender.send(peerId);
+    }
+
+    /** Tells a peer the zone of this node; see {@link IndexReportHandler#onZone}. Returns true if the peer is too old to need it. */
+    public boolean sendZone(final int peerId, final int number) {
+        final int version = sender.version(peerId);
+        zone.wrap(sender.begin(ZoneEncoder.TEMPLATE_ID, ZoneEncoder.BLOCK_LENGTH), PeerMessage.BLOCK_OFFSET)
+                .zone(number);
+        return (version != ProtocolVersions.NONE && version < ProtocolVersions.ZONES) || sender.send(peerId);
     }
 
     /** Sends a hash of this node's state; see {@link StateHashHandler#onStateHash}. */

@@ -31,6 +31,8 @@ public record ProtocolVersions(int oldest, int newest) {
     public static final int STATE_HASHES = 4;
     /** From this version on, nodes announce their addresses. */
     public static final int ANNOUNCEMENTS = 5;
+    /** From this version on, nodes report their zones, and read the rule that commits need two zones from the log and from snapshots. */
+    public static final int ZONES = 6;
     /** The versions that this release supports. */
     public static final ProtocolVersions SPOKEN = new ProtocolVersions(FIRST, MessageHeaderDecoder.SCHEMA_VERSION);
 

@@ -64,6 +64,21 @@ public final class ChangeException extends RuntimeException {
                 Refusal.TOO_OLD);
     }
 
+    /**
+     * The change was rejected because of the zones of the members.
+     *
+     * @param isNeeded whether commits already need two zones
+     */
+    static ChangeException zones(final String what, final int nodeId, final boolean isNeeded, final String zones) {
+        return new ChangeException(
+                what + " refused: nodeId=" + nodeId + ", reason=" + Refusal.name(Refusal.ZONES) + ", zone by node="
+                        + zones
+                        + (isNeeded
+                                ? "; commits need running voters in two zones: start or add a voter in another zone, or lift the rule"
+                                : "; start all members with this release and the setting zone, with voters in two zones at least"),
+                Refusal.ZONES);
+    }
+
     /** The change has ended because another one has removed a node that was to become a voter. */
     static ChangeException overruled(final String what, final int nodeId) {
         return new ChangeException(

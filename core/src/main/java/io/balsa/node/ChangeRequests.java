@@ -94,7 +94,7 @@ final class ChangeRequests {
     }
 
     private CompletableFuture<?> begin(final int operation, final int targetId) {
-        final boolean isKnown = operation <= ClusterOperation.JOIN.value();
+        final boolean isKnown = operation <= ClusterOperation.LIFT_ZONES.value();
         try {
             return switch (isKnown ? ClusterOperation.get((short) operation) : ClusterOperation.NULL_VAL) {
                 case LEAD -> adminRequests.transferLeadership(targetId);
@@ -102,6 +102,8 @@ final class ChangeRequests {
                 case ADD_VOTER -> change(Operation.ADD_VOTER, targetId);
                 case REMOVE -> remove(targetId);
                 case JOIN -> adminRequests.join(targetId);
+                case REQUIRE_ZONES -> adminRequests.changeMembership(MembershipChange.twoZones(true));
+                case LIFT_ZONES -> adminRequests.changeMembership(MembershipChange.twoZones(false));
                 case NULL_VAL ->
                     throw new IllegalArgumentException("operation not known to this node: operation=" + operation
                             + ", nodeId=" + nodeId + "; run a newer release there, or an older one here");

@@ -178,6 +178,7 @@ final class ConsensusAgent implements Agent {
         work += apply.doWork();
         stageTimes.reach(CommandStage.APPLIED, apply.appliedIndex());
         work += snapshots.doWork();
+        peers.noteMembers();
         work += clients.answer(nowNs);
         stageTimes.reach(CommandStage.ANSWERED, apply.appliedIndex());
         work += disk.doWorkInline();

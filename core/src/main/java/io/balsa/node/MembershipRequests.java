@@ -48,6 +48,7 @@ final class MembershipRequests {
     private final Supplier<List<Member>> addresses;
     private final IntPredicate isConnected;
     private final IntPredicate isTooOld;
+    private final ZoneRule zoneRule;
     private final MembershipCodec codec = new MembershipCodec();
     private final List<Change> changes = new ArrayList<>();
     private final List<VoterAdmission> admissions = new ArrayList<>();
@@ -56,6 +57,7 @@ final class MembershipRequests {
     private final int storeTicks;
 
     private boolean confirmationOwed;
+    private MembershipChange confirmation = VoterAdmission.NOTHING;
 
     /**
      * Creates the handler.
@@ -77,6 +79,7 @@ final class MembershipRequests {
         this.log = log;
         this.isConnected = isConnected;
         this.isTooOld = isTooOld;
+        zoneRule = new ZoneRule(nodeId, raft, isConnected);
         electionTicks = config.getInt(NodeSetting.ELECTION_TICKS);
         storeTicks = config.getInt(NodeSetting.SYNC_STALL_MS) / config.getInt(NodeSetting.TICK_MS) + 3 * electionTicks;
     }
@@ -109,7 +112,8 @@ final class MembershipRequests {
     }
 
     /** Starts a change. It may have to wait until a majority of the next voters has the log. */
-    void begin(final MembershipChange wanted, final CompletableFuture<Membership> done) {
+    void begin(final MembershipChange wanted, final CompletableFuture<Membership> asked) {
+        final CompletableFuture<Membership> done = wanted.liftsZoneRule() ? zoneRule.resumeBefore(asked) : asked;
         final int tooOldId = raft.isLeader() ? tooOldId(wanted) : 0;
         if (tooOldId != 0) {
             done.completeExceptionally(ChangeException.tooOld(CHANGE, nodeId, tooOldId));
@@ -205,7 +209,8 @@ final class MembershipRequests {
             admission.done().completeExceptionally(ChangeException.overruled(CHANGE, nodeId));
             return true;
         }
-        final long index = admission.proceed(change -> append(change, admission.startIndex()));
+        final long index = admission.proceed(
+                change -> append(change.liftsZoneRule() ? zoneRule.suspend() : change, admission.startIndex()));
         if (index != 0) {
             onProposed(index, admission);
         }
@@ -235,7 +240,10 @@ final class MembershipRequests {
 
     /** @param index index of the entry, or a {@link Refusal} */
     private void onProposed(final long index, final VoterAdmission admission) {
-        if (index < 0) {
+        if (index == Refusal.JOINT && admission.wanted().liftsZoneRule()) {
+            // There is no rule to lift, and a joint membership has no entry without effect.
+            admission.done().complete(raft.membership());
+        } else if (index < 0) {
             admission.done().completeExceptionally(refused((int) index, admission));
         } else {
             changes.add(new Change(index, raft.term(), admission.done()));
@@ -243,6 +251,9 @@ final class MembershipRequests {
     }
 
     private ChangeException refused(final int refusal, final VoterAdmission admission) {
+        if (refusal == Refusal.ZONES) {
+            return ChangeException.zones(CHANGE, nodeId, raft.membership().needsTwoZones(), zoneRule.describe());
+        }
         final int neededId =
                 switch (refusal) {
                     case Refusal.NOT_CONNECTED -> neededId(admission.wanted(), isConnected);
@@ -286,12 +297,15 @@ final class MembershipRequests {
         if (hasBegun && neededId(change, storedIndex) != 0) {
             return Refusal.NOT_CAUGHT_UP;
         }
+        if (hasBegun && !zoneRule.allows(change)) {
+            return Refusal.ZONES;
+        }
         return log.canTake(frameBytes) ? 0 : Refusal.BACK_PRESSURED;
     }
 
     /** Appends the entry that confirms a change, if necessary. If it is rejected, the next cycle tries again. */
     int confirm() {
-        if (!confirmationOwed || (raft.isLeader() && append(VoterAdmission.NOTHING, 0) < 0)) {
+        if (!confirmationOwed || (raft.isLeader() && append(confirmation, 0) < 0)) {
             return 0;
         }
         confirmationOwed = false;
@@ -305,6 +319,8 @@ final class MembershipRequests {
         }
         confirmationOwed = changesQuorum(before, now);
         if (confirmationOwed) {
+            // An empty entry would end a joint membership. There, only a new zone rule is confirmed, by repeating it.
+            confirmation = now.isJoint() ? MembershipChange.twoZones(now.needsTwoZones()) : VoterAdmission.NOTHING;
             return;
         }
         if (!now.isVoter(nodeId)) {
@@ -319,8 +335,11 @@ final class MembershipRequests {
         });
     }
 
-    /** Returns whether a majority of the former voters may no longer be a majority. A joint membership needs both majorities. */
+    /** Returns whether a former quorum may no longer be sufficient or necessary. A joint membership needs both majorities. */
     private static boolean changesQuorum(final Membership before, final Membership now) {
+        if (before.needsTwoZones() != now.needsTwoZones()) {
+            return true;
+        }
         return !now.isJoint() && (before.isJoint() || !Arrays.equals(before.voters(), now.voters()));
     }
 
@@ -332,8 +351,8 @@ final class MembershipRequests {
 
     /** Handles a leader that cannot commit, perhaps for a long time. */
     void onStuck() {
-        changes.removeIf(
-                change -> forsake(change.done(), "the other members store no entries, their disks may be full"));
+        changes.removeIf(change -> forsake(
+                change.done(), "the other members store no entries, their disks may be full or a zone may be away"));
     }
 
     void close() {

@@ -307,11 +307,14 @@ final class NodeEvents {
         log(System.Logger.Level.INFO, "node {0} has room again: it accepts writes", nodeId);
     }
 
-    static void commitsStuck(final int nodeId, final long commitIndex, final long lastIndex) {
+    static void commitsStuck(final int nodeId, final boolean lacksZone, final long commitIndex, final long lastIndex) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} is leader, but the other members store none of its entries; their disks may be full:"
-                        + " commitIndex={1}, lastIndex={2}",
+                lacksZone
+                        ? "node {0} is leader, but no second zone stores its entries: commitIndex={1}, lastIndex={2};"
+                                + " start the voters of another zone, or lift the rule with: cluster zones lift"
+                        : "node {0} is leader, but the other members store none of its entries; their disks may be full:"
+                                + " commitIndex={1}, lastIndex={2}",
                 nodeId,
                 commitIndex,
                 lastIndex);

@@ -408,7 +408,9 @@ final class NodeParts implements AutoCloseable {
     }
 
     private boolean isTooOld(final int peerId) {
-        return isConnected(peerId) && peerIndexes.commandVersionOf(peerId) < apply.commandVersion();
+        final boolean lacksZones =
+                raft.membership().needsTwoZones() && transport.version(peerId) < ProtocolVersions.ZONES;
+        return isConnected(peerId) && (lacksZones || peerIndexes.commandVersionOf(peerId) < apply.commandVersion());
     }
 
     /** Called on a thread that syncs the log. */
@@ -478,6 +480,8 @@ final class NodeParts implements AutoCloseable {
                 .logOrigin(origin.get().number())
                 .commandVersion(status.commandVersion())
                 .newestCommandVersion(newestCommandVersion)
+                .zone(Zones.of(config))
+                .needsTwoZones(raft.membership().needsTwoZones() ? 1 : 0)
                 .stateAgeNs(status.stateAgeNs())
                 .role(NodeRole.get((short) raft.role().ordinal()))
                 .syncMode(config.syncPolicy() == SyncPolicy.NEVER ? SyncMode.NEVER : SyncMode.EVERY_BATCH)

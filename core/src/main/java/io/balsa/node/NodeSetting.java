@@ -20,6 +20,11 @@ public enum NodeSetting {
      * nodes. 0: leadership stays where it is.
      */
     LEADER_PREFERRED("leader.preferred", 0, 0, Integer.MAX_VALUE, "id of the node that should be leader, 0 for none"),
+    /**
+     * Nodes that may be lost together, such as those in one data centre, get the same number. It matters only while commits need two zones, see
+     * {@link io.balsa.consensus.membership.MembershipChange#twoZones}. 0: the node counts for no zone.
+     */
+    ZONE("zone", 0, 0, Integer.MAX_VALUE, "number of the data centre or rack of this node, 0 for none"),
     /** Log segments are created with this length. */
     SEGMENT_BYTES("segment.bytes", 64 << 20, 64 << 10, 1 << 30, "bytes per log segment"),
     /**

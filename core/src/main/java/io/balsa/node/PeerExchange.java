@@ -4,7 +4,7 @@ import io.balsa.consensus.Raft;
 
 /**
  * What the members tell each other besides the messages of the consensus core. Each member reports how much of the log it has had, and the
- * origin of its log. It also sends its command version, hashes of its state, and addresses.
+ * origin of its log. It also sends its command version, its zone, hashes of its state, and addresses.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -40,6 +40,11 @@ final class PeerExchange {
      */
     void noteVoting() {
         recovery.noteVoting(raft.status().mayVote());
+    }
+
+    /** Called after membership entries and snapshots were applied. */
+    void noteMembers() {
+        peerIndexes.noteMembers();
     }
 
     void tick() {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * per minimum election timeout if the value has increased.
  *
  * <p>The same message contains the command version that the member can apply, see {@link CommandVersions}. This is not stored, because the
- * member may return to another build.
+ * member may return to another build. The same holds for the zone, which comes directly before it, see {@link Zones}.
  *
  * <p>Threading: the consensus duty cycle. {@link #doWork} writes the file and runs on the thread for disk work.
  */
@@ -67,6 +67,7 @@ final class PeerIndexes implements IndexReportHandler, Agent {
     private final boolean promises;
 
     private final int ownCommandVersion;
+    private final Zones zones;
     /** The nodes in the file, and those that were connected since the start. A new one replaces the array. */
     private volatile Peer[] known;
 
@@ -96,6 +97,7 @@ final class PeerIndexes implements IndexReportHandler, Agent {
             NodeEvents.memoryDamaged(nodeId, damaged);
         }
         ownCommandVersion = commandVersion;
+        zones = new Zones(config, raft);
     }
 
     /** Sets the connection to the other nodes. Called before the first duty cycle. */
@@ -112,8 +114,16 @@ final class PeerIndexes implements IndexReportHandler, Agent {
             remember(peer);
             if (peer.toldIndex == UNTOLD || (isDue && peer.toldIndex < ownIndex)) {
                 tell(peer);
+            } else if (isDue) {
+                // No commit may be possible until the peer knows the zone, so a lost message must not be final.
+                tellZone(peer);
             }
         }
+    }
+
+    /** Passes the zones of new members to the core. */
+    void noteMembers() {
+        zones.noteMembers();
     }
 
     @Override
@@ -128,14 +138,20 @@ final class PeerIndexes implements IndexReportHandler, Agent {
         peer.toldIndex = UNTOLD;
         peer.heardIndex = 0;
         peer.commandVersion = UNHEARD;
+        zones.set(peerId, 0);
         tell(peer);
     }
 
     private void tell(final Peer peer) {
         if (peers != null
+                && tellZone(peer)
                 && peers.sendIndexReport(peer.nodeId, ownIndex, peer.heldIndex.getPlain(), ownCommandVersion)) {
             peer.toldIndex = ownIndex;
         }
+    }
+
+    private boolean tellZone(final Peer peer) {
+        return zones.own() == 0 || (peers != null && peers.sendZone(peer.nodeId, zones.own()));
     }
 
     /** Returns the newest command version that a peer can apply. Negative if it has not reported one on the current connection. */
@@ -147,6 +163,11 @@ final class PeerIndexes implements IndexReportHandler, Agent {
     /** Returns whether a peer has reported its newest command version on the current connection. */
     boolean hasHeardFrom(final int peerId) {
         return commandVersionOf(peerId) != UNHEARD;
+    }
+
+    @Override
+    public void onZone(final int from, final int zone) {
+        zones.set(from, zone);
     }
 
     @Override

@@ -19,6 +19,8 @@ import io.balsa.consensus.quorum.VoteResult;
  * <p>If there is no such node, this one stays leader, rejects writes, and answers queries. If it cannot answer queries either, it steps down,
  * unless the others have no majority without it.
  *
+ * <p>If a majority has the entries and only a second zone is missing, this node stays leader, too. No other leader could commit.
+ *
  * <p>The node waits longer if a voter makes progress, or receives long entries or a snapshot. It does not wait for a voter that rejects each snapshot, for
  * example because of a full disk.
  *
@@ -39,6 +41,7 @@ final class StuckCommits {
     private long ticks;
     private long heardMask;
     private int askedSlot;
+    private boolean neededZones;
 
     /** @param syncTicks maximum duration of a sync in ticks, because commits wait for syncs; 0 for no limit */
     StuckCommits(final int nodeId, final int syncTicks, final int electionTicks) {
@@ -59,7 +62,9 @@ final class StuckCommits {
             commitIndex = NONE;
             return;
         }
-        if (raft.commitIndex() != commitIndex) {
+        // An operator who lifts the rule for two zones starts a new attempt.
+        if (raft.commitIndex() != commitIndex || raft.status().groupCommit() != neededZones) {
+            neededZones = raft.status().groupCommit();
             commitIndex = raft.commitIndex();
             goalIndex = raft.lastIndex();
             ticks = 0;
@@ -68,11 +73,12 @@ final class StuckCommits {
         if (!isStuck()) {
             return;
         }
+        final boolean lacksZone = lacksOnlyAZone(raft);
         if (ticks == patienceTicks + hearingTicks + 1L) {
-            NodeEvents.commitsStuck(nodeId, raft.commitIndex(), raft.lastIndex());
+            NodeEvents.commitsStuck(nodeId, lacksZone, raft.commitIndex(), raft.lastIndex());
         }
         // Look again later, because other nodes may have returned.
-        if ((ticks - patienceTicks - 1) % hearingTicks == 0) {
+        if (!lacksZone && (ticks - patienceTicks - 1) % hearingTicks == 0) {
             final int successorId = successor(raft);
             // A leader that has committed an entry of its term answers queries.
             final boolean isUseless = raft.status().termAt(raft.commitIndex()) != raft.term();
@@ -84,6 +90,15 @@ final class StuckCommits {
                 raft.stepDown();
             }
         }
+    }
+
+    private boolean lacksOnlyAZone(final Raft raft) {
+        final Membership membership = raft.membership();
+        long holdingMask = 0;
+        for (int slot = 0; slot < membership.memberCount(); slot++) {
+            holdingMask |= raft.status().progressAt(slot).matchIndex() >= goalIndex ? 1L << slot : 0;
+        }
+        return membership.needsTwoZones() && isQuorum(membership, holdingMask);
     }
 
     /** Returns the next voter that can be elected and can commit its log, 0 for none. */

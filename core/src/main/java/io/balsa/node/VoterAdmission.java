@@ -151,7 +151,10 @@ final class VoterAdmission {
     }
 
     private boolean passes(final long refusal) {
+        // With the rule suspended, the entries that block the request are committed soon.
+        final boolean isBlocked = refusal == Refusal.MEMBERSHIP_PENDING || refusal == Refusal.NO_OWN_TERM_COMMIT;
         return refusal == Refusal.NOT_CAUGHT_UP
+                || (isBlocked && wanted.liftsZoneRule())
                 || (refusal == Refusal.MEMBERSHIP_PENDING && voterIds.length > 0)
                 || (hasBegun && (refusal == Refusal.BACK_PRESSURED || refusal == Refusal.TRANSFERRING));
     }

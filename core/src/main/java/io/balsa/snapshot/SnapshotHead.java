@@ -45,6 +45,9 @@ public record SnapshotHead(
     /** Number of bytes after the message header that the checksum covers: all of them. */
     static final int SEALED_LENGTH = LENGTH - StoredRecord.MESSAGE_OFFSET - MessageHeaderEncoder.ENCODED_LENGTH;
 
+    /** Bit in the format version for {@link Membership#needsTwoZones}. In any other place, older releases would ignore it. */
+    private static final int TWO_ZONES = 1 << 15;
+
     /** Checks the ranges. */
     public SnapshotHead {
         if (index < 1 || term < 1 || sequence < 1) {
@@ -78,7 +81,7 @@ public record SnapshotHead(
         record.clear();
         final SnapshotHeadEncoder encoder = new SnapshotHeadEncoder()
                 .wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, new MessageHeaderEncoder())
-                .formatVersion(StorageFormat.VERSION)
+                .formatVersion(StorageFormat.VERSION | (membership.needsTwoZones() ? TWO_ZONES : 0))
                 .commandVersion(commandVersion)
                 .nodeId(writer.nodeId())
                 .clusterId(writer.clusterId())
@@ -136,7 +139,7 @@ public record SnapshotHead(
         }
         final SnapshotHeadDecoder decoder =
                 new SnapshotHeadDecoder().wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header);
-        StorageFormat.check(file, decoder.formatVersion());
+        StorageFormat.check(file, decoder.formatVersion() & ~TWO_ZONES);
         try {
             return new SnapshotHead(
                     new StorageIdentity(decoder.clusterId(), decoder.nodeId(), decoder.incarnation()),
@@ -160,7 +163,8 @@ public record SnapshotHead(
                         idsOf(decoder, limit, MemberRolesDecoder::learner),
                         idsOf(decoder, limit, MemberRolesDecoder::nextLearner),
                         decoder.autoLeave() != 0)
-                .withWitnesses(idsOf(decoder, limit, MemberRolesDecoder::witness));
+                .withWitnesses(idsOf(decoder, limit, MemberRolesDecoder::witness))
+                .withTwoZones((decoder.formatVersion() & TWO_ZONES) != 0);
     }
 
     private static int[] idsOf(

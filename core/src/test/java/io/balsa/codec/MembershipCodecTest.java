@@ -35,6 +35,8 @@ class MembershipCodecTest {
         }
         assertReadBack(replace);
         assertReadBack(MembershipChange.leaveJoint());
+        assertReadBack(MembershipChange.twoZones(true));
+        assertReadBack(MembershipChange.twoZones(false));
     }
 
     /** These bytes are in existing logs. A change of this test would make those logs unreadable. */

@@ -136,6 +136,37 @@ class GroupCommitTest {
         assertThat(leader.raft().commitIndex()).isEqualTo(2);
     }
 
+    @Test
+    void shouldNeedTwoKnownZonesWhenTheMembershipRequiresThem() {
+        final ScriptedRaft leader = leaderThatNeedsTwoZones();
+        leader.accept(2, 1).accept(3, 1).settle();
+        assertThat(leader.raft().commitIndex()).as("no zone is known").isZero();
+
+        leader.raft().zone(1, 1);
+        leader.settle();
+        assertThat(leader.raft().commitIndex()).as("one zone is known").isZero();
+
+        leader.raft().zone(3, 2);
+        assertThat(leader.settle()).contains("commit 1");
+    }
+
+    @Test
+    void shouldSuspendTheRuleOfTheMembershipOnlyForOneTerm() {
+        final ScriptedRaft leader = leaderThatNeedsTwoZones();
+        leader.raft().groupCommit(false);
+        leader.accept(2, 1).settle();
+
+        leader.raft().stepDown();
+        leader.leader().accept(2, 2).settle();
+
+        assertThat(leader.raft().commitIndex()).isEqualTo(1);
+    }
+
+    private static ScriptedRaft leaderThatNeedsTwoZones() {
+        return ScriptedRaft.of(Membership.ofVoters(1, 2, 3).withTwoZones(true), 0, 0, settings -> settings)
+                .leader();
+    }
+
     private static ScriptedRaft leaderInZones(final int... zones) {
         final ScriptedRaft leader = ScriptedRaft.settledLeader(zones.length);
         zones(leader, zones);

@@ -56,7 +56,7 @@ final class CalmOperator {
     }
 
     /** A new leader rejects requests for a moment, so repeat the request until it is accepted. */
-    private void succeed(final String what, final Function<SteppedNode, CompletableFuture<?>> request) {
+    void succeed(final String what, final Function<SteppedNode, CompletableFuture<?>> request) {
         final long endNs = cluster.scheduler().nowNs() + BOUND_NS;
         CompletableFuture<?> asked = request.apply(leading());
         pass(endNs, what, asked);
@@ -70,7 +70,7 @@ final class CalmOperator {
     }
 
     /** Returns the leader. After the leader was removed, there may be none for a moment. */
-    private SteppedNode leading() {
+    SteppedNode leading() {
         final long endNs = cluster.scheduler().nowNs() + BOUND_NS;
         while (true) {
             final SimMachine leader = cluster.leader();

@@ -32,6 +32,9 @@ final class EntrySummary {
     }
 
     private static String change(final MembershipChange change) {
+        if (change.setsZoneRule()) {
+            return change.needsTwoZones() ? "two zones" : "any zone";
+        }
         if (change.operationCount() == 0) {
             return "leave joint";
         }

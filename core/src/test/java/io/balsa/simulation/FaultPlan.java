@@ -46,6 +46,7 @@ final class FaultPlan {
     private boolean beginsSmall;
     private boolean isUpgrade;
     private boolean movesNodes;
+    private boolean hasZones;
     /** 0 for any number. */
     private int nodes;
 
@@ -95,6 +96,11 @@ final class FaultPlan {
 
     FaultPlan withMovingNodes() {
         movesNodes = true;
+        return this;
+    }
+
+    FaultPlan withZones() {
+        hasZones = true;
         return this;
     }
 
@@ -213,6 +219,7 @@ final class FaultPlan {
         plan.beginsSmall = beginsSmall;
         plan.isUpgrade = isUpgrade;
         plan.movesNodes = movesNodes;
+        plan.hasZones = hasZones;
         return plan.withCallers(callers).withReaders(readers);
     }
 
@@ -239,6 +246,11 @@ final class FaultPlan {
     /** Returns whether nodes join and move without new settings for the others. */
     boolean movesNodes() {
         return movesNodes;
+    }
+
+    /** Returns whether the nodes are in zones, and an operator requires and lifts the rule that commits need two of them. */
+    boolean hasZones() {
+        return hasZones;
     }
 
     /** Returns whether there are no faults. */
@@ -332,8 +344,9 @@ final class FaultPlan {
         }
         final SimRandom random = SimRandom.of(seed, "mixture", 0);
         final FaultPlan mixture = new FaultPlan(name, seconds, intensity);
-        final List<FaultPlan> plans =
-                all().stream().filter(plan -> !plan.movesNodes).toList();
+        final List<FaultPlan> plans = all().stream()
+                .filter(plan -> !plan.movesNodes && !plan.hasZones)
+                .toList();
         for (long left = random.between(3, 8); left > 0; left--) {
             final List<Map.Entry<Aim, Double>> aims =
                     List.copyOf(plans.get(random.below(plans.size())).perSecond.entrySet());

@@ -308,6 +308,18 @@ final class FaultPlans {
                     .with(SNAPSHOT, 0.3)
                     .withMinorityLeftOut()
                     .withPreferredLeader(),
+            new FaultPlan("zones", 5)
+                    .with(CRASH, 0.4)
+                    .with(CRASH, MEMBERSHIP_APPLIED, 0.6)
+                    .with(ISOLATE, 0.5)
+                    .with(ISOLATE, LEADING, 0.3)
+                    .with(DROP, 0.2)
+                    .with(BREAK_CONNECTION, 0.4)
+                    .with(SLOW_SYNC, 0.3)
+                    .with(MEMBERSHIP, 0.6)
+                    .with(TRANSFER, 0.5)
+                    .with(SNAPSHOT, 0.5)
+                    .withZones(),
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
             new FaultPlan("slow", 0).withSlowLinks().withNodes(3));

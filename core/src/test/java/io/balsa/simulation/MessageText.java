@@ -17,6 +17,7 @@ import io.balsa.codec.sbe.peer.StateHashDecoder;
 import io.balsa.codec.sbe.peer.TimeoutNowDecoder;
 import io.balsa.codec.sbe.peer.VoteReplyDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
+import io.balsa.codec.sbe.peer.ZoneDecoder;
 import io.balsa.network.PeerMessage;
 import org.agrona.DirectBuffer;
 
@@ -157,6 +158,7 @@ final class MessageText {
             case ReadRequestDecoder.TEMPLATE_ID -> tell("ReadRequest", 0, "");
             case ReadReplyDecoder.TEMPLATE_ID -> tell("ReadReply", 0, "");
             case IndexReportDecoder.TEMPLATE_ID -> tell("IndexReport", 0, "");
+            case ZoneDecoder.TEMPLATE_ID -> tell("Zone", 0, "");
             case StateHashDecoder.TEMPLATE_ID -> tell("StateHash", 0, "");
             default -> tell("Message " + PeerMessage.templateId(buffer, 0), 0, "");
         }

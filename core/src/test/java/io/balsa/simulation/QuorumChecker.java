@@ -6,13 +6,19 @@ import io.balsa.consensus.membership.Membership;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A leader needs the votes of a majority, and commits only entries that a majority has on disk (Raft paper, 5.2 and 5.3). The checker
  * counts the votes that were sent and the entries on the disks, independent of the leader's own count.
+ *
+ * <p>While an operator relies on two zones, the entries must also be on disks in two zones.
  */
 final class QuorumChecker {
     static final String PROPERTY = "a majority agrees";
+    static final String ZONES = "two zones have each commit";
 
     private record Candidacy(int nodeId, long term) {}
 
@@ -25,6 +31,8 @@ final class QuorumChecker {
     private final ObservedLog[] logsBefore;
 
     private final long[] persistedBefore;
+    /** Returns the zone of a node; null while no operator relies on two zones. */
+    private @Nullable IntUnaryOperator zoneOf;
 
     QuorumChecker(final int nodeCount) {
         logs = new ObservedLog[nodeCount + 1];
@@ -32,6 +40,11 @@ final class QuorumChecker {
         logsBefore = logs.clone();
         persistedIndexes = new long[nodeCount + 1];
         persistedBefore = new long[nodeCount + 1];
+    }
+
+    /** Starts to require two zones for each commit, or ends that with null. */
+    void requireZones(final @Nullable IntUnaryOperator zones) {
+        zoneOf = zones;
     }
 
     /** A voter has sent its vote. */
@@ -87,6 +100,23 @@ final class QuorumChecker {
                 term,
                 now,
                 Long.toBinaryString(holders >> 1));
+        require(
+                zoneOf == null || countZones(holders, zoneOf) > 1,
+                ZONES,
+                "node=%d commits what only one zone holds: index=%d, term=%d, %s, holders=%s",
+                leaderId,
+                index,
+                term,
+                now,
+                Long.toBinaryString(holders >> 1));
+    }
+
+    private long countZones(final long nodes, final IntUnaryOperator zones) {
+        return IntStream.range(1, logs.length)
+                .filter(nodeId -> (nodes >> nodeId & 1) == 1)
+                .map(zones)
+                .distinct()
+                .count();
     }
 
     private static boolean holds(final ObservedLog log, final long persistedIndex, final long index, final long term) {

@@ -98,6 +98,7 @@ final class SimSettings {
     private boolean hasListeners;
     private boolean hasReadModes;
     private int preferredId;
+    private boolean hasZones;
     private boolean isOld;
     private boolean isTimed;
     private long commandNs;
@@ -324,6 +325,15 @@ final class SimSettings {
         return preferredId != 0;
     }
 
+    void useZones() {
+        hasZones = true;
+    }
+
+    /** Returns the zone of a node, 0 for none. Zone 1 has a majority, except with two nodes. The others are in zone 2 or 3. */
+    int zoneOf(final int nodeId) {
+        return !hasZones ? 0 : nodeId <= Math.min(nodeCount / 2 + 1, nodeCount - 1) ? 1 : nodeId == 7 ? 3 : 2;
+    }
+
     /** Clients read in all modes. */
     void readInAllModes() {
         hasReadModes = true;
@@ -426,6 +436,7 @@ final class SimSettings {
                         hasListeners ? LEAST_ELECTION_TICKS : random.between(LEAST_ELECTION_TICKS, 25))
                 .set(NodeSetting.HEARTBEAT_TICKS, random.between(3, 5))
                 .set(NodeSetting.LEADER_PREFERRED, preferredId)
+                .set(NodeSetting.ZONE, zoneOf(nodeId))
                 .set(NodeSetting.PEER_QUEUE_BYTES, 64 << 10)
                 .set(NodeSetting.PEER_RECEIVE_BYTES, 64 << 10)
                 .set(NodeSetting.MAX_CONNECTIONS, hasReadModes ? 3 * MOST_CLIENTS : 16)

@@ -2,6 +2,7 @@ package io.balsa.simulation;
 
 import io.balsa.node.SteppedNode;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run with two phases. In the storm, faults happen, and no safety property may be violated. In the calm, the cluster must work again
@@ -27,6 +28,7 @@ final class Simulation {
     private final boolean fillsDisks;
     private final boolean isQuiet;
     private final boolean isUpgrade;
+    private final @Nullable ZoneOperator zoneOperator;
 
     /**
      * Prepares a run.
@@ -78,6 +80,7 @@ final class Simulation {
         if (plan.movesNodes()) {
             cluster.announceAddresses();
         }
+        zoneOperator = plan.hasZones() ? new ZoneOperator(cluster, plan.stormNs()) : null;
         injector = new FaultInjector(cluster);
         injector.plan(faults);
         isQuiet = plan.isQuiet();
@@ -135,6 +138,8 @@ final class Simulation {
             final AddressSettings addresses = cluster.settings().addresses();
             if (addresses != null) {
                 new AddressChecker(cluster, addresses).awaitAddresses();
+            } else if (zoneOperator != null) {
+                zoneOperator.loseAZone();
             } else if (fillsDisks && cluster.random("rejected snapshots", 0).happens(REJECTED)) {
                 new RejectedSnapshotChecker(cluster).run();
             } else if (fillsDisks) {

@@ -81,7 +81,8 @@ class SnapshotStoreTest {
                 .withWitnesses(9);
         final Membership largest =
                 Membership.ofVoters(IntStream.rangeClosed(1, 64).toArray());
-        for (final Membership membership : new Membership[] {joint, largest, Membership.NONE}) {
+        for (final Membership membership :
+                new Membership[] {joint, largest, largest.withTwoZones(true), Membership.NONE}) {
             final SimDisk fresh = new SimDisk();
             final SnapshotStore store = open(fresh);
             final SnapshotHead head = store.nextHead(Long.MAX_VALUE, 9, membership);

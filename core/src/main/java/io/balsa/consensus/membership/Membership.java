@@ -12,6 +12,7 @@ package io.balsa.consensus.membership;
  *       outgoing half.
  *   <li><b>witnesses</b> are voters of one or both halves that store no payloads, only the metadata of entries.
  *   <li><b>auto leave</b> means that the leader ends the joint membership by itself, as soon as possible.
+ *   <li><b>two zones</b> means that a commit needs a majority and voters in two zones, see {@link io.balsa.consensus.quorum.ZoneQuorum}.
  * </ul>
  *
  * <p>Each member has a <em>slot</em>, which is its position among all members sorted by id. Other classes store a value per member in an
@@ -49,6 +50,7 @@ public final class Membership {
     private final int[] learnersNext;
     private final int[] witnesses;
     private final boolean autoLeave;
+    private final boolean needsTwoZones;
 
     private final int[] members;
     private final long incomingMask;
@@ -62,13 +64,15 @@ public final class Membership {
             final int[] learners,
             final int[] learnersNext,
             final int[] witnesses,
-            final boolean autoLeave) {
+            final boolean autoLeave,
+            final boolean needsTwoZones) {
         this.voters = voters;
         this.outgoingVoters = outgoingVoters;
         this.learners = learners;
         this.learnersNext = learnersNext;
         this.witnesses = witnesses;
         this.autoLeave = autoLeave;
+        this.needsTwoZones = needsTwoZones;
         members = NodeIds.union(NodeIds.union(voters, outgoingVoters), learners);
         check();
         incomingMask = maskOf(voters);
@@ -107,7 +111,8 @@ public final class Membership {
                 NodeIds.of("learner", learners),
                 NodeIds.of("learnerNext", learnersNext),
                 NodeIds.NONE,
-                autoLeave);
+                autoLeave,
+                false);
     }
 
     /**
@@ -118,7 +123,23 @@ public final class Membership {
      */
     public Membership withWitnesses(final int... witnesses) {
         return new Membership(
-                voters, outgoingVoters, learners, learnersNext, NodeIds.of("witness", witnesses), autoLeave);
+                voters,
+                outgoingVoters,
+                learners,
+                learnersNext,
+                NodeIds.of("witness", witnesses),
+                autoLeave,
+                needsTwoZones);
+    }
+
+    /** Returns this membership with or without the rule that commits need two zones. */
+    public Membership withTwoZones(final boolean isNeeded) {
+        return new Membership(voters, outgoingVoters, learners, learnersNext, witnesses, autoLeave, isNeeded);
+    }
+
+    /** Returns whether a commit needs voters in two zones, in addition to a majority. */
+    public boolean needsTwoZones() {
+        return needsTwoZones;
     }
 
     /** Returns whether two sets of voters decide together. */
@@ -233,6 +254,7 @@ public final class Membership {
         return other == this
                 || (other instanceof Membership that
                         && autoLeave == that.autoLeave
+                        && needsTwoZones == that.needsTwoZones
                         && NodeIds.same(voters, that.voters)
                         && NodeIds.same(outgoingVoters, that.outgoingVoters)
                         && NodeIds.same(learners, that.learners)
@@ -247,6 +269,7 @@ public final class Membership {
         hash = 31 * hash + NodeIds.hash(learners);
         hash = 31 * hash + NodeIds.hash(learnersNext);
         hash = 31 * hash + NodeIds.hash(witnesses);
+        hash = 31 * hash + Boolean.hashCode(needsTwoZones);
         return 31 * hash + Boolean.hashCode(autoLeave);
     }
 
@@ -266,6 +289,9 @@ public final class Membership {
         }
         if (witnesses.length > 0) {
             NodeIds.print(witnesses, out.append(" witnesses="));
+        }
+        if (needsTwoZones) {
+            out.append(" two_zones");
         }
         return autoLeave ? out.append(" autoleave").toString() : out.toString();
     }

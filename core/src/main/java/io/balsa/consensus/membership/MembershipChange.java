@@ -4,7 +4,7 @@ package io.balsa.consensus.membership;
  * A requested change of the {@link Membership}. It contains operations for nodes, in order, and the way to get from the old membership to
  * the new one.
  *
- * <p>A change without operations and with {@link Transition#AUTO} ends a joint membership.
+ * <p>A change without operations and with {@link Transition#AUTO} ends a joint membership, except for {@link #twoZones}.
  *
  * <p>Threading: immutable; its builder belongs to one thread.
  */
@@ -33,16 +33,29 @@ public final class MembershipChange {
         EXPLICIT
     }
 
+    private enum ZoneRule {
+        KEEP,
+        REQUIRE,
+        LIFT
+    }
+
     private static final MembershipChange LEAVE_JOINT = builder().build();
+    private static final MembershipChange REQUIRE_ZONES =
+            new MembershipChange(new Operation[0], NodeIds.NONE, Transition.AUTO, ZoneRule.REQUIRE);
+    private static final MembershipChange LIFT_ZONES =
+            new MembershipChange(new Operation[0], NodeIds.NONE, Transition.AUTO, ZoneRule.LIFT);
 
     private final Operation[] operations;
     private final int[] nodeIds;
     private final Transition transition;
+    private final ZoneRule zoneRule;
 
-    private MembershipChange(final Operation[] operations, final int[] nodeIds, final Transition transition) {
+    private MembershipChange(
+            final Operation[] operations, final int[] nodeIds, final Transition transition, final ZoneRule zoneRule) {
         this.operations = operations;
         this.nodeIds = nodeIds;
         this.transition = transition;
+        this.zoneRule = zoneRule;
     }
 
     /** Returns a builder without operations and with {@link Transition#AUTO}. */
@@ -53,6 +66,14 @@ public final class MembershipChange {
     /** Returns the change that ends a joint membership. */
     public static MembershipChange leaveJoint() {
         return LEAVE_JOINT;
+    }
+
+    /**
+     * Returns the change that requires or lifts the rule that commits need two zones, see {@link Membership#needsTwoZones}. It has no
+     * operations, and is also possible in a joint membership.
+     */
+    public static MembershipChange twoZones(final boolean isNeeded) {
+        return isNeeded ? REQUIRE_ZONES : LIFT_ZONES;
     }
 
     /** Returns a direct change with one operation. */
@@ -90,7 +111,22 @@ public final class MembershipChange {
 
     /** Returns whether this change ends a joint membership. */
     public boolean leavesJoint() {
-        return operations.length == 0 && transition == Transition.AUTO;
+        return operations.length == 0 && transition == Transition.AUTO && !setsZoneRule();
+    }
+
+    /** Returns whether this is one of the changes of {@link #twoZones}. */
+    public boolean setsZoneRule() {
+        return zoneRule != ZoneRule.KEEP;
+    }
+
+    /** Returns whether this change requires two zones for commits. */
+    public boolean needsTwoZones() {
+        return zoneRule == ZoneRule.REQUIRE;
+    }
+
+    /** Returns whether this change lifts the rule that commits need two zones. */
+    public boolean liftsZoneRule() {
+        return zoneRule == ZoneRule.LIFT;
     }
 
     /** Returns whether this change uses a joint membership. */
@@ -107,6 +143,7 @@ public final class MembershipChange {
     public boolean equals(final Object other) {
         if (!(other instanceof MembershipChange that)
                 || transition != that.transition
+                || zoneRule != that.zoneRule
                 || operations.length != that.operations.length) {
             return false;
         }
@@ -120,7 +157,7 @@ public final class MembershipChange {
 
     @Override
     public int hashCode() {
-        int hash = transition.ordinal();
+        int hash = 31 * zoneRule.ordinal() + transition.ordinal();
         for (int i = 0; i < operations.length; i++) {
             hash = 31 * (31 * hash + operations[i].ordinal()) + nodeIds[i];
         }
@@ -130,6 +167,9 @@ public final class MembershipChange {
     /** Returns a text such as {@code ADD_VOTER(4) REMOVE(1) EXPLICIT}. */
     @Override
     public String toString() {
+        if (setsZoneRule()) {
+            return zoneRule + "_ZONES";
+        }
         final StringBuilder out = new StringBuilder();
         for (int i = 0; i < operations.length; i++) {
             out.append(operations[i]).append('(').append(nodeIds[i]).append(") ");
@@ -199,7 +239,7 @@ public final class MembershipChange {
 
         /** Returns the change. The builder can be used again. */
         public MembershipChange build() {
-            return new MembershipChange(operations, nodeIds, transition);
+            return new MembershipChange(operations, nodeIds, transition, ZoneRule.KEEP);
         }
     }
 }

@@ -22,6 +22,9 @@ public final class MembershipChanger {
      * @throws MembershipRefusedException if the change is not allowed
      */
     public static Membership apply(final Membership current, final MembershipChange change) {
+        if (change.setsZoneRule()) {
+            return current.withTwoZones(change.needsTwoZones());
+        }
         if (change.leavesJoint()) {
             return leaveJoint(current);
         }
@@ -68,7 +71,8 @@ public final class MembershipChanger {
         refuseIf(!current.isJoint(), Reason.NOT_JOINT, current, MembershipChange.leaveJoint());
         final int[] learners = NodeIds.union(current.learnerSet(), current.learnerNextSet());
         final int[] witnesses = NodeIds.shared(current.witnessSet(), current.voterSet());
-        return new Membership(current.voterSet(), NodeIds.NONE, learners, NodeIds.NONE, witnesses, false);
+        return new Membership(
+                current.voterSet(), NodeIds.NONE, learners, NodeIds.NONE, witnesses, false, current.needsTwoZones());
     }
 
     private static void refuseIf(
@@ -142,7 +146,13 @@ public final class MembershipChanger {
             refuseIf(!Membership.storesPayload(voters, witnesses), Reason.TOO_MANY_WITNESSES, current, change);
             final int[] outgoingWitnesses = NodeIds.shared(current.witnessSet(), outgoing);
             return new Membership(
-                    voters, outgoing, learners, learnersNext, NodeIds.union(witnesses, outgoingWitnesses), autoLeave);
+                    voters,
+                    outgoing,
+                    learners,
+                    learnersNext,
+                    NodeIds.union(witnesses, outgoingWitnesses),
+                    autoLeave,
+                    current.needsTwoZones());
         }
 
         /** Returns whether a witness would become another kind of member, or a voter would become a witness. */

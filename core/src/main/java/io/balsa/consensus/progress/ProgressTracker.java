@@ -57,9 +57,12 @@ public final class ProgressTracker {
                 zones[slot] = zoneBySlot[oldSlot];
             }
         }
+        if (newMembership.needsTwoZones() != membership.needsTwoZones()) {
+            groupCommit = newMembership.needsTwoZones();
+        }
         membership = newMembership;
         progressBySlot = next;
-        zoneBySlot = zones;
+        zoneBySlot = zones.length == 0 && newMembership.needsTwoZones() ? new int[count] : zones;
         if (next.length > 0) {
             valueBySlot = new long[count];
             scratch = new long[count];
@@ -134,6 +137,7 @@ public final class ProgressTracker {
      * leader.
      */
     public void reset(final long lastIndex) {
+        groupCommit |= membership.needsTwoZones();
         if (progressBySlot.length == 0) {
             final int count = membership.memberCount();
             progressBySlot = new Progress[count];

@@ -7,7 +7,8 @@ import io.balsa.consensus.membership.Membership;
  * or a data centre, does not lose committed entries. This condition is checked in addition to a majority.
  *
  * <p>Voters without a zone and witnesses, which store no payloads, do not count. If the voters of one half of the membership are in fewer
- * than two zones, there is no condition for that half. Such a condition could never be met.
+ * than two zones, there is no condition for that half. Such a condition could never be met. But if the membership
+ * {@linkplain Membership#needsTwoZones needs two zones}, nothing is committed then. So a leader need not know the zones of absent members.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */
@@ -22,14 +23,16 @@ public final class ZoneQuorum {
      */
     public static long committedIndex(final Membership membership, final long[] matchBySlot, final int[] zoneBySlot) {
         final long storing = ~membership.witnessMask();
-        final long incoming = half(membership.incomingMask() & storing, matchBySlot, zoneBySlot);
+        final long withOneZone = membership.needsTwoZones() ? 0 : Long.MAX_VALUE;
+        final long incoming = half(membership.incomingMask() & storing, matchBySlot, zoneBySlot, withOneZone);
         return membership.isJoint()
-                ? Math.min(incoming, half(membership.outgoingMask() & storing, matchBySlot, zoneBySlot))
+                ? Math.min(incoming, half(membership.outgoingMask() & storing, matchBySlot, zoneBySlot, withOneZone))
                 : incoming;
     }
 
     /** Finds the zone with the highest index, and the highest index of all other zones. The second one is the index that two zones have. */
-    private static long half(final long voters, final long[] matchBySlot, final int[] zoneBySlot) {
+    private static long half(
+            final long voters, final long[] matchBySlot, final int[] zoneBySlot, final long withOneZone) {
         int bestZone = 0;
         long best = -1;
         long second = -1;
@@ -50,6 +53,6 @@ public final class ZoneQuorum {
                 second = Math.max(second, match);
             }
         }
-        return second < 0 ? Long.MAX_VALUE : second;
+        return second < 0 ? withOneZone : second;
     }
 }

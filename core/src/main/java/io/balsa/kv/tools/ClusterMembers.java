@@ -58,6 +58,12 @@ final class ClusterMembers {
         change(ClusterOperation.LEAD, nodeId, "leads");
     }
 
+    /** Requires or lifts the rule that commits need two zones. */
+    void twoZones(final boolean isNeeded) {
+        out.println((isNeeded ? "commits need two zones: " : "commits need only a majority: ")
+                + ClusterChange.twoZones(administrator(), isNeeded));
+    }
+
     /** Removes a node from the members. */
     void remove(final int nodeId) {
         change(ClusterOperation.REMOVE, nodeId, "is not a member any more");

@@ -446,6 +446,7 @@ public final class ClusterProcesses implements AutoCloseable {
     private void configure(final NodeProcess node, final NodeProfile profile) throws IOException {
         final Properties settings = new Properties();
         settings.putAll(profile.nodeProperties());
+        node.keepZone(settings);
         settings.putAll(ClusterTls.ofNode(folder, clusterId, node.member().nodeId()));
         settings.setProperty("cluster.id", Long.toString(clusterId));
         settings.setProperty("node.id", Integer.toString(node.member().nodeId()));

@@ -236,6 +236,19 @@ public final class ClusterProgram {
         return CommandLine.ExitCode.OK;
     }
 
+    @Command(description = "Require that each write is stored in two zones, or lift this rule while a zone is away.")
+    int zones(
+            @Parameters(paramLabel = "require|lift", description = "To require it, each node needs the setting zone.")
+                    final String verb,
+            @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
+                    final @Nullable String addresses) {
+        if (!verb.equals("require") && !verb.equals("lift")) {
+            throw new IllegalArgumentException("unknown word after zones: word=" + verb + "; write require or lift");
+        }
+        members(addresses).twoZones(verb.equals("require"));
+        return CommandLine.ExitCode.OK;
+    }
+
     @Command(description = "Shut down all nodes. Their data is kept.")
     int stop() {
         final ClusterProcesses cluster = cluster();

@@ -50,7 +50,7 @@ public final class NodeProcess {
     /** Start of the files that users may edit. */
     private static final String ADVICE = """
         # The cluster command writes this file at each start. It keeps your settings, but not your comments.
-        # When the whole cluster starts, all nodes get the settings of the first node.
+        # When the whole cluster starts, all nodes get the settings of the first node, except zone.
         # To keep comments, write the settings into profiles/NAME, and use: cluster start --profile NAME
         """;
     /** Makes the node ignore Ctrl-C and the closing of the terminal, which end only the program that started the node. */
@@ -226,6 +226,15 @@ public final class NodeProcess {
         Files.createDirectories(nodeFolder);
         PropertyFiles.store(settingsFile(nodeFolder), advice, settings);
         Files.writeString(nodeFolder.resolve(JVM_ARGUMENTS), advice + String.join("\n", jvmArguments) + "\n", UTF_8);
+    }
+
+    /** Replaces the zone in new settings with the one that this node has. The others come from a profile or from another node. */
+    void keepZone(final Properties settings) throws IOException {
+        final String key = NodeSetting.ZONE.key();
+        final String zone = Files.exists(settingsFile())
+                ? PropertyFiles.load(settingsFile()).getProperty(key)
+                : null;
+        settings.compute(key, (same, other) -> zone);
     }
 
     /** Returns the profile of the node: its settings without identity and addresses, and its JVM flags. */

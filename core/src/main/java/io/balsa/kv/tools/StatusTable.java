@@ -6,6 +6,7 @@ import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.log.Origin;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -66,10 +67,35 @@ final class StatusTable {
         final TextTable table = new TextTable(HEADINGS, NUMBERS);
         rows.forEach(row -> table.add(cells(row, newest)));
         final List<String> lines = new ArrayList<>(table.lines(width, DISPENSABLE));
+        lines.addAll(zones());
         lines.addAll(beginnings());
         lines.addAll(versions());
         lines.addAll(differences());
         return lines;
+    }
+
+    /** Returns the zones of the nodes that answer, if any has one or commits need them. */
+    private List<String> zones() {
+        final List<StatusReport> reports =
+                rows.stream().map(Row::report).filter(Objects::nonNull).toList();
+        final Map<Integer, List<Integer>> nodes = new TreeMap<>();
+        reports.stream().filter(report -> report.zone() != 0).forEach(report -> nodes.computeIfAbsent(
+                        report.zone(), zone -> new ArrayList<>())
+                .add(report.nodeId()));
+        final boolean isNeeded = reports.stream()
+                .max(Comparator.comparingLong(StatusReport::appliedIndex))
+                .map(StatusReport::needsTwoZones)
+                .orElse(false);
+        if (!isNeeded) {
+            return nodes.isEmpty()
+                    ? List.of()
+                    : List.of("", "Commits need only a majority, which may be in one zone: nodes by zone=" + nodes);
+        }
+        final String rule = "Commits need two zones: nodes by zone=" + nodes;
+        return nodes.size() > 1
+                ? List.of("", rule)
+                : List.of(
+                        "", rule, "No second zone answers. Writes stop until it is back, or until: cluster zones lift");
     }
 
     /** Returns a warning if the states of the nodes differ. */

@@ -61,6 +61,20 @@ class NodeProfileTest {
                 .containsOnlyKeys("cluster.id", "node.id", "members", "first.members", "data.dir", "segment.bytes");
     }
 
+    @Test
+    void shouldKeepTheZoneOfEachNodeWhenTheClusterStartsAgain() throws IOException {
+        final Path cluster = profiles.resolve("cluster");
+        ClusterProcesses.create(cluster, 3, 20_000, NodeProfile.ofDefaults());
+        Files.writeString(cluster.resolve("node-1/node.properties"), "zone=1\n");
+        Files.writeString(cluster.resolve("node-2/node.properties"), "zone=2\n");
+
+        ClusterProcesses.create(
+                cluster, 3, 20_000, ClusterProcesses.find(cluster).orElseThrow().profile());
+
+        assertThat(SettingsFile.read(cluster.resolve("node-2/node.properties"))).containsEntry("zone", "2");
+        assertThat(SettingsFile.read(cluster.resolve("node-3/node.properties"))).doesNotContainKey("zone");
+    }
+
     /** Comments that a user adds to these files are lost at the next start. */
     @Test
     void shouldSayInTheFilesOfANodeWhereCommentsBelong() {

@@ -19,6 +19,24 @@ class StatusTableTest {
     private int commandVersion;
     private int newestCommandVersion;
     private StateDifference difference = StateDifference.NONE;
+    private int zone;
+    private boolean needsTwoZones;
+
+    @Test
+    void shouldSayHowToContinueWhenCommitsNeedAZoneThatDoesNotAnswer() {
+        final StatusTable table = new StatusTable();
+        zone = 1;
+        table.add(1, "a", 41, report(1, NodeRole.FOLLOWER, 3, 2, 9, 8, 8, 0));
+        assertThat(table.lines(80)).last().asString().startsWith("Commits need only a majority");
+
+        needsTwoZones = true;
+        table.add(2, "b", 42, report(2, NodeRole.LEADER, 3, 2, 9, 9, 9, 0));
+        assertThat(table.lines(80)).last().asString().endsWith("cluster zones lift");
+
+        zone = 5;
+        table.add(3, "c", 43, report(3, NodeRole.FOLLOWER, 3, 2, 9, 9, 9, 0));
+        assertThat(table.lines(80)).last().isEqualTo("Commits need two zones: nodes by zone={1=[1, 2], 5=[3]}");
+    }
 
     @Test
     void shouldAlignColumnsWhenNodesDiffer() {
@@ -207,6 +225,8 @@ class StatusTableTest {
                 TimeDistribution.EMPTY,
                 TimeDistribution.EMPTY,
                 -1,
-                difference);
+                difference,
+                zone,
+                needsTwoZones);
     }
 }

@@ -102,6 +102,8 @@ class TopTableTest {
                 TimeDistribution.ofCounts(commitTimes),
                 TimeDistribution.EMPTY,
                 5_000_000,
-                StateDifference.NONE);
+                StateDifference.NONE,
+                0,
+                false);
     }
 }

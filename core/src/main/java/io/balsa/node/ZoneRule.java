@@ -1,0 +1,104 @@
+package io.balsa.node;
+
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.membership.MembershipChanger;
+import io.balsa.consensus.membership.MembershipRefusedException;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * What the rule that commits need two zones means for membership changes on the leader; see {@link Membership#needsTwoZones}.
+ *
+ * <p>The rule begins only if all members have reported a zone. Older releases report none, so no member misreads its entry.
+ *
+ * <p>An operator must be able to lift the rule while a zone is away. The rule itself would block that entry, and the entries before it. So the
+ * leader suspends the rule as long as it works on such a request. If the request fails, or another node becomes leader, the rule applies again.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class ZoneRule {
+    private final int nodeId;
+    private final Raft raft;
+    private final IntPredicate isConnected;
+
+    ZoneRule(final int nodeId, final Raft raft, final IntPredicate isConnected) {
+        this.nodeId = nodeId;
+        this.raft = raft;
+        this.isConnected = isConnected;
+    }
+
+    /** Returns whether the zones of the running members allow a change. It must not stop all commits. */
+    boolean allows(final MembershipChange change) {
+        final Membership now = raft.membership();
+        final Membership next;
+        try {
+            next = MembershipChanger.apply(now, change);
+        } catch (final MembershipRefusedException e) {
+            return true;
+        }
+        if (!next.needsTwoZones() || (!change.setsZoneRule() && Arrays.equals(now.voters(), next.voters()))) {
+            return true;
+        }
+        return (now.needsTwoZones() || members().allMatch(memberId -> zoneOf(memberId) != 0))
+                && hasTwoZones(next.voters())
+                && (!next.isJoint() || hasTwoZones(next.outgoingVoters()));
+    }
+
+    private boolean hasTwoZones(final int[] voters) {
+        return IntStream.of(voters)
+                        .map(this::zoneOf)
+                        .filter(zone -> zone != 0)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /** Returns the zone of each member, for messages. */
+    String describe() {
+        return members()
+                .mapToObj(memberId -> memberId + "="
+                        + (!isRunning(memberId) ? "down" : zoneOf(memberId) == 0 ? "none" : zoneOf(memberId)))
+                .collect(Collectors.joining(", ", "{", "}"));
+    }
+
+    private IntStream members() {
+        return IntStream.range(0, raft.membership().memberCount()).map(raft.membership()::memberAt);
+    }
+
+    /** Returns 0 for a node that has no zone, is not a member, or is not connected. */
+    private int zoneOf(final int memberId) {
+        final int slot = raft.membership().slotOf(memberId);
+        return slot >= 0 && isRunning(memberId) ? raft.status().zoneAt(slot) : 0;
+    }
+
+    private boolean isRunning(final int memberId) {
+        return memberId == nodeId || isConnected.test(memberId);
+    }
+
+    /**
+     * Suspends the rule, and returns the change that lifts it. Without the rule, that is a change without effect, which older releases can read.
+     */
+    MembershipChange suspend() {
+        raft.groupCommit(false);
+        return raft.membership().needsTwoZones() ? MembershipChange.twoZones(false) : VoterAdmission.NOTHING;
+    }
+
+    /** Returns a future for a request to lift the rule. Its end also ends the suspension, and then completes the future of the caller. */
+    CompletableFuture<Membership> resumeBefore(final CompletableFuture<Membership> done) {
+        final CompletableFuture<Membership> ended = new CompletableFuture<>();
+        final CompletableFuture<Membership> unused = ended.whenComplete((membership, failure) -> {
+            raft.groupCommit(raft.membership().needsTwoZones());
+            if (failure == null) {
+                done.complete(membership);
+            } else {
+                done.completeExceptionally(failure);
+            }
+        });
+        return ended;
+    }
+}

@@ -1,0 +1,63 @@
+package io.balsa.node;
+
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.network.ProtocolVersions;
+import org.agrona.collections.Int2IntHashMap;
+
+/**
+ * Passes the zones of the members to the core, see {@link NodeSetting#ZONE}.
+ *
+ * <p>Each node reports its zone at the start of each connection. No other node stores it: a leader needs only the zones of the members that
+ * acknowledge its entries. Only the rule is in the log, see {@link ZoneRule}.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class Zones {
+    private final Raft raft;
+    private final int ownZone;
+    private final Int2IntHashMap zoneById = new Int2IntHashMap(0);
+    private Membership membership = Membership.NONE;
+
+    Zones(final NodeConfig config, final Raft raft) {
+        this.raft = raft;
+        ownZone = of(config);
+        set(config.nodeId(), ownZone);
+    }
+
+    /** Returns the zone of a node with these settings, 0 for none. Releases with an older peer protocol have no zones. */
+    static int of(final NodeConfig config) {
+        return PartSettings.versions(config).contain(ProtocolVersions.ZONES) ? config.getInt(NodeSetting.ZONE) : 0;
+    }
+
+    int own() {
+        return ownZone;
+    }
+
+    /** @param zone 0 for none */
+    void set(final int nodeId, final int zone) {
+        if (zone == 0) {
+            zoneById.remove(nodeId);
+        } else {
+            zoneById.put(nodeId, zone);
+        }
+        update();
+    }
+
+    /** Called after each cycle, because the core accepts the zone of a node only after it has become a member. */
+    void noteMembers() {
+        if (!membership.equals(raft.membership())) {
+            update();
+        }
+    }
+
+    private void update() {
+        membership = raft.membership();
+        for (int slot = 0; slot < membership.memberCount(); slot++) {
+            final int zone = zoneById.get(membership.memberAt(slot));
+            if (zone != raft.status().zoneAt(slot)) {
+                raft.zone(membership.memberAt(slot), zone);
+            }
+        }
+    }
+}
