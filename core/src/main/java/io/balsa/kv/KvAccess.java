@@ -30,6 +30,8 @@ final class KvAccess {
     private final KvTokens tokens;
     private final KvPermits permits;
     private KvRights rights = KvRights.NONE;
+    /** The user of the current request; empty if it needs none. */
+    private String currentUser = "";
 
     KvAccess(final RevisionStore store, final KvRequest request, final KvReads reads) {
         this.store = store;
@@ -57,6 +59,7 @@ final class KvAccess {
         if (!hasToken && !rights.isEnabled()) {
             return KvStatus.OK;
         }
+        currentUser = "";
         if (!hasToken) {
             return switch (request.operation()) {
                 case KvRequestLayout.LOGIN, KvRequestLayout.SALT, KvRequestLayout.ALARMS -> KvStatus.OK;
@@ -79,14 +82,16 @@ final class KvAccess {
         if (user == null) {
             return KvStatus.INVALID_TOKEN;
         }
-        return permits.allows(rights, user) ? KvStatus.OK : KvStatus.PERMISSION_DENIED;
+        return permit(user);
     }
 
     private KvStatus admit(final String certified) {
-        if (!isUser(certified)) {
-            return KvStatus.USER_REQUIRED;
-        }
-        return permits.allows(rights, certified) ? KvStatus.OK : KvStatus.PERMISSION_DENIED;
+        return isUser(certified) ? permit(certified) : KvStatus.USER_REQUIRED;
+    }
+
+    private KvStatus permit(final String user) {
+        currentUser = user;
+        return permits.allows(rights, user) ? KvStatus.OK : KvStatus.PERMISSION_DENIED;
     }
 
     private boolean isUser(final String name) {
@@ -182,7 +187,15 @@ final class KvAccess {
 
     /** Answers with the rights and their version. */
     void describe(final ResponseWriter response) {
-        final byte[] bytes = storedRights();
+        describe(storedRights(), response);
+    }
+
+    /** Answers with the rights of the current user. While the rights are not enabled, requests have no user. */
+    void describeOwn(final ResponseWriter response) {
+        describe((rights.isEnabled() ? rights.of(currentUser) : KvRights.NONE).encode(), response);
+    }
+
+    private void describe(final byte[] bytes, final ResponseWriter response) {
         if (bytes.length > response.capacity() - KvResultLayout.HEADER_LENGTH) {
             throw new CommandRejectedException("the rights do not fit into a response: length=" + bytes.length
                     + "; raise max.response.bytes on all nodes");

@@ -90,6 +90,7 @@ final class KvOperations {
             case KvRequestLayout.LEASES -> leases.list(request, response);
             case KvRequestLayout.SALT -> access.salt(response);
             case KvRequestLayout.RIGHTS -> access.describe(response);
+            case KvRequestLayout.OWN_RIGHTS -> access.describeOwn(response);
             case KvRequestLayout.ALARMS -> alarms.list(response);
             default -> KvKeys.answer(response, KvStatus.UNSUPPORTED);
         }

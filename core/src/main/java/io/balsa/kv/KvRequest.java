@@ -64,7 +64,7 @@ final class KvRequest {
             case KvRequestLayout.TRANSACTION, KvRequestLayout.READ, KvRequestLayout.CHANGES -> checkItems(length);
             case KvRequestLayout.COMPACT, KvRequestLayout.RAISE_ALARM, KvRequestLayout.DISARM_ALARM ->
                 check(length, keyLength == 0 && valueLength == 0);
-            case KvRequestLayout.STATE, KvRequestLayout.ALARMS ->
+            case KvRequestLayout.STATE, KvRequestLayout.ALARMS, KvRequestLayout.OWN_RIGHTS ->
                 check(length, keyLength == 0 && valueLength == 0 && argument == 0);
             case KvRequestLayout.LEASE_GRANT -> check(length, keyLength == 0 && valueLength == Long.BYTES);
             case KvRequestLayout.LEASE_REVOKE -> check(length, keyLength == 0 && valueLength == 0);

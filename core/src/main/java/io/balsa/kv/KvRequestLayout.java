@@ -38,6 +38,7 @@ import org.agrona.MutableDirectBuffer;
  *   LOGIN, SALT: see {@link KvLogin}
  *   CHANGE_RIGHTS         -            new rights           number of changes before          -
  *   RIGHTS     (query)    -            -                    0                                 -
+ *   OWN_RIGHTS (query)    -            -                    0                                 -
  *   RAISE_ALARM, DISARM_ALARM, ALARMS: see {@link KvAlarmLayout}
  * </pre>
  *
@@ -121,6 +122,8 @@ public final class KvRequestLayout {
     public static final int DISARM_ALARM = 27;
     /** Returns the members with an alarm. */
     public static final int ALARMS = 28;
+    /** Returns the user of the request without its password, and its roles. */
+    public static final int OWN_RIGHTS = 29;
 
     /** Bit in the argument of {@link #SCAN} that omits the values. */
     public static final long SCAN_KEYS_ONLY = 1L << 31;
@@ -144,7 +147,7 @@ public final class KvRequestLayout {
         return switch (operation) {
             case PUT, DELETE, COMPARE_VERSION, COMPARE_VALUE, APPEND, GET, SCAN -> 0;
             case DELETE_IF_VERSION, DELETE_IF_VALUE -> 1;
-            case RAISE_ALARM, DISARM_ALARM, ALARMS -> ALARMS_SINCE;
+            case RAISE_ALARM, DISARM_ALARM, ALARMS, OWN_RIGHTS -> ALARMS_SINCE;
             default -> REVISIONS_SINCE;
         };
     }

@@ -79,6 +79,17 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
         return new KvRights(enable, users, roles);
     }
 
+    /** Returns only a user without its password, and its roles. */
+    KvRights of(final String userName) {
+        final User user = users.get(userName);
+        if (user == null) {
+            return NONE;
+        }
+        final Map<String, List<Permission>> own = new TreeMap<>(roles);
+        own.keySet().retainAll(user.roles());
+        return new KvRights(isEnabled, Map.of(userName, new User(null, user.roles())), own);
+    }
+
     /** Returns whether a user may do everything. */
     public boolean isRoot(final String userName) {
         final User user = users.get(userName);

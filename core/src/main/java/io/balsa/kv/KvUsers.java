@@ -35,7 +35,16 @@ public final class KvUsers {
 
     /** Returns the current rights. */
     public Version read() {
-        final byte[] response = queries.apply(KvLogin.request(KvRequestLayout.RIGHTS, new byte[0]));
+        return read(KvRequestLayout.RIGHTS);
+    }
+
+    /** Returns only the user of this client without its password, and its roles. Every user may read these. */
+    public KvRights readOwn() {
+        return read(KvRequestLayout.OWN_RIGHTS).rights();
+    }
+
+    private Version read(final int operation) {
+        final byte[] response = queries.apply(KvLogin.request(operation, new byte[0]));
         final DirectBuffer buffer = KvResponses.checked(response);
         final int length = response.length - KvResultLayout.HEADER_LENGTH;
         final KvRights rights = length == 0

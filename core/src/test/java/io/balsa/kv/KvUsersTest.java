@@ -60,6 +60,17 @@ class KvUsersTest {
     }
 
     @Test
+    void shouldShowUsersOnlyTheirOwnRightsWithoutThePassword() {
+        withoutUser.login("admin", "strong").users().putRole("other");
+
+        final KvRights own = withoutUser.login("ann", "secret").users().readOwn();
+
+        assertThat(own.users()).containsOnlyKeys("ann").containsValue(new KvRights.User(null, List.of("app")));
+        assertThat(own.roles()).containsOnlyKeys("app");
+        rejected(KvStatus.USER_REQUIRED, () -> withoutUser.users().readOwn());
+    }
+
+    @Test
     void shouldRejectRequestsWithoutAValidLogin() {
         rejected(KvStatus.USER_REQUIRED, () -> withoutUser.put(bytes("app/1"), VALUE));
         rejected(KvStatus.USER_REQUIRED, () -> withoutUser.get(bytes("app/1")));

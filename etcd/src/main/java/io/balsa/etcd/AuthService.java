@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -80,17 +81,15 @@ final class AuthService {
                         "user/get",
                         NameRequest.class,
                         RolesResponse.class,
-                        (request, version) -> new RolesResponse(
-                                header(),
-                                RightsChanges.user(version.rights(), request.name())
-                                        .roles())),
+                        (request, users) -> new RolesResponse(header(), rolesOf(users, request.name()))),
                 read(
                         "UserList",
                         "user/list",
                         AuthRequest.class,
                         UserListResponse.class,
-                        (request, version) -> new UserListResponse(
-                                header(), List.copyOf(version.rights().users().keySet()))),
+                        (request, users) -> new UserListResponse(
+                                header(),
+                                List.copyOf(users.read().rights().users().keySet()))),
                 change(
                         "UserDelete",
                         "user/delete",
@@ -121,9 +120,9 @@ final class AuthService {
                         "role/get",
                         RoleRequest.class,
                         RoleGetResponse.class,
-                        (request, version) -> new RoleGetResponse(
+                        (request, users) -> new RoleGetResponse(
                                 header(),
-                                RightsChanges.role(version.rights(), request.role()).stream()
+                                permissionsOf(users, request.role()).stream()
                                         .map(RightsChanges::message)
                                         .toList())),
                 read(
@@ -131,8 +130,9 @@ final class AuthService {
                         "role/list",
                         AuthRequest.class,
                         RolesResponse.class,
-                        (request, version) -> new RolesResponse(
-                                header(), List.copyOf(version.rights().roles().keySet()))),
+                        (request, users) -> new RolesResponse(
+                                header(),
+                                List.copyOf(users.read().rights().roles().keySet()))),
                 change(
                         "RoleDelete",
                         "role/delete",
@@ -176,14 +176,29 @@ final class AuthService {
             final String path,
             final Class<Q> requestType,
             final Class<A> answerType,
-            final BiFunction<Q, KvUsers.Version, A> answer) {
+            final BiFunction<Q, KvUsers, A> answer) {
         return ApiMethod.unary(
                 NAME + name,
                 PATH + path,
                 requestType,
                 answerType,
-                (call, request) -> CompletableFuture.supplyAsync(
-                        () -> answer.apply(request, users(call.token()).read()), executor));
+                (call, request) ->
+                        CompletableFuture.supplyAsync(() -> answer.apply(request, users(call.token())), executor));
+    }
+
+    private static List<String> rolesOf(final KvUsers users, final String user) {
+        return RightsChanges.user(readable(users, own -> own.users().containsKey(user)), user)
+                .roles();
+    }
+
+    private static List<KvRights.Permission> permissionsOf(final KvUsers users, final String role) {
+        return RightsChanges.role(readable(users, own -> own.roles().containsKey(role)), role);
+    }
+
+    /** Returns the user's own rights if they are enough. Otherwise, returns all rights, which needs the role root. */
+    private static KvRights readable(final KvUsers users, final Predicate<KvRights> isEnough) {
+        final KvRights own = users.readOwn();
+        return isEnough.test(own) ? own : users.read().rights();
     }
 
     private KvUsers users(final @Nullable String token) {

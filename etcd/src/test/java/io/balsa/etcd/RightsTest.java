@@ -54,6 +54,14 @@ final class RightsTest {
             assertThatThrownBy(() -> anyone.getKVClient().get(ALLOWED).get())
                     .hasMessageContaining("user name is empty");
 
+            final Auth own = ana.getAuthClient();
+            assertThat(own.userGet(ANA).get().getRoles()).containsExactly("reader");
+            assertThat(own.roleGet(bytes("reader")).get().getPermissions()).hasSize(1);
+            assertThatThrownBy(() -> own.userGet(ROOT).get()).hasMessageContaining("permission denied");
+            assertThatThrownBy(() -> own.userGet(OTHER).get()).hasMessageContaining("permission denied");
+            assertThatThrownBy(() -> own.roleGet(OTHER).get()).hasMessageContaining("permission denied");
+            assertThatThrownBy(() -> own.userList().get()).hasMessageContaining("permission denied");
+
             assertThatThrownBy(() -> ana.getMaintenanceClient().moveLeader(1).get())
                     .hasMessageContaining("permission denied");
             root.getMaintenanceClient().moveLeader(1).get();
