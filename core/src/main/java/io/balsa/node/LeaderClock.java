@@ -109,7 +109,7 @@ final class LeaderClock {
      * Sets the clock for a command, unless this has happened in the same cycle. The log must have {@link #entryBytes} of space more than for
      * the command.
      *
-     * @return false if the command must wait, because this node does not know yet whether the clock is used: it is loading a snapshot, or the
+     * @return false if the command must wait, because this node does not know yet whether the clock is used. It is loading a snapshot, or the
      *     log may contain the version that starts the clock
      */
     boolean beforeCommand() {

@@ -55,7 +55,7 @@ public final class NodeCounters {
         }
     }
 
-    /** With a single writer, no atomic addition is necessary. The store must only be visible to readers. */
+    /** With a single writer, no atomic addition is necessary. It is enough that readers see the new value. */
     private static void increment(final AtomicLong counter) {
         counter.setRelease(counter.getPlain() + 1);
     }

@@ -15,7 +15,7 @@ public enum ClusterForm {
         this.word = word;
     }
 
-    /** Returns its name in settings and reports. */
+    /** Returns the name that settings and reports use. */
     public String word() {
         return word;
     }

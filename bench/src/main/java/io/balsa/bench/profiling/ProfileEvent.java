@@ -45,7 +45,7 @@ public enum ProfileEvent {
         return Arrays.stream(values()).map(ProfileEvent::word).collect(Collectors.joining(", "));
     }
 
-    /** Returns its name on the command line. */
+    /** Returns the name that the command line uses. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

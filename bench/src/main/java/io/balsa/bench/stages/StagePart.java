@@ -31,7 +31,7 @@ public enum StagePart {
         this.word = word;
     }
 
-    /** Returns the name in files and reports. */
+    /** Returns the name that files and reports use. */
     public String word() {
         return word;
     }

@@ -67,7 +67,7 @@ public enum Objective {
         return Percent.signed(cost);
     }
 
-    /** Returns its name on the command line. */
+    /** Returns the name that the command line uses. */
     public String word() {
         return word;
     }

@@ -310,8 +310,8 @@ public final class Progress {
     }
 
     /**
-     * Returns whether the member is receiving a snapshot, which may take long. If the member rejected the previous snapshot, the next one
-     * does not count, because the member will probably reject it, too.
+     * Returns whether the member is receiving a snapshot, which may take long. If the member rejected the previous snapshot, the result is
+     * false, because the member will probably reject this one, too.
      */
     public boolean isLoading() {
         return state == ProgressState.SNAPSHOT && !snapshotRefused;

@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: the store's thread.
  */
 final class KeptHistory {
-    /** Number of forgotten pages whose memory is released per transaction, besides one for each page that the transaction has added. */
+    /** Each transaction releases as many forgotten pages as it has added, plus this number. */
     private static final int PAGES_PER_STEP = 4;
 
     private final StorePages memory;
