@@ -28,7 +28,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class SlottedPage {
     private static final int NO_SLOT = -1;
     /**
-     * A search reads up to this many slots in their order, to find those with the head of the key. The processor then loads them all at once.
+     * A search reads up to this many slots in their order, to find the first one with the head of the key. The processor then loads them all at once.
      * A binary search would wait for one after the other.
      */
     private static final int MOST_SCANNED_SLOTS = 64;
@@ -86,14 +86,12 @@ final class SlottedPage {
         int low = 0;
         int high = count(page) - 1;
         if (high < MOST_SCANNED_SLOTS) {
-            while (low <= high && Long.compareUnsigned(head(page, low), head) < 0) {
+            while (low < high && Long.compareUnsigned(head(page, low), head) < 0) {
                 low++;
             }
-            int end = low;
-            while (end <= high && head(page, end) == head) {
-                end++;
+            if (low < high && head(page, low + 1) != head) {
+                high = low;
             }
-            high = end - 1;
         }
         while (low <= high) {
             final int middle = (low + high) >>> 1;
