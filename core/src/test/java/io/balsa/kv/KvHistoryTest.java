@@ -157,6 +157,25 @@ class KvHistoryTest {
                         "key 9", "key 8", "key 7", "key 6", "key 5", "key 4", "key 3", "key 2", "key 1", "key 0");
     }
 
+    @Test
+    void shouldForgetChangesWithTheNextOneWhenTheyAreTooOld() {
+        kv.raiseVersion(2);
+        client.limitHistory(new HistoryLimits(Long.MAX_VALUE, Long.MAX_VALUE, 1_000));
+        for (int i = 0; i < 100; i++) {
+            client.put(KEY, new byte[1_000]);
+        }
+        kv.timers.jump(kv.machine, 1_000);
+        kv.put("key", "recent");
+        final long recent = client.state().revision();
+        assertThat(valueAt(2)).hasSize(1_000);
+
+        kv.timers.jump(kv.machine, 1);
+        kv.put("key", "new");
+
+        assertThatThrownBy(() -> valueAt(2)).hasMessageContaining("compacted");
+        assertThat(valueAt(recent)).isEqualTo("recent");
+    }
+
     /** A follower releases memory only when it applies commands. */
     @Test
     void shouldReleaseForgottenChangesAsFastAsTransactionsAddThem() {
