@@ -52,6 +52,16 @@ class RunDirectoryTest {
         assertThat(run.regressions()).containsExactly(allocates);
     }
 
+    /** A file system without links fails in the same way. */
+    @Test
+    void shouldContinueWhenTheLinkToTheLatestRunCannotBeCreated() throws IOException, ProfileException {
+        final Path latest = Files.createDirectory(runs.resolve("latest"));
+
+        SampleRun.write(runs).pointLatestHere();
+
+        assertThat(latest).isEmptyDirectory();
+    }
+
     @Test
     void shouldReadBackAllThatWasWritten() throws IOException, ProfileException {
         final RunDirectory sample = SampleRun.write(runs);

@@ -3,6 +3,7 @@ package io.balsa.compare.fork;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -92,6 +93,15 @@ class ForkResultTest {
         assertThat(result.percentiles().get("p50")).isBetween(999.0, 1001.0);
         assertThat(result.percentiles().get("max")).isBetween(199_000.0, 201_000.0);
         assertThat(result.histogram()).isNotNull();
+    }
+
+    @Test
+    void shouldReadTheWarmUpWhenTheLogIsNotUtf8() throws IOException {
+        final Path json = Files.writeString(folder.resolve("json"), "[{\"primaryMetric\": {\"rawData\": [[1.0]]}}]");
+        final Path log = Files.writeString(
+                folder.resolve("log"), "# Warmup Iteration   1: 2.5 ±(99.9%) 0.1 ns/op\n", StandardCharsets.ISO_8859_1);
+
+        assertThat(ForkResult.read(json, log).warmup()).containsExactly(2.5);
     }
 
     @Test

@@ -2,9 +2,12 @@ package io.balsa.compare.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +29,18 @@ class GitTest {
         assertThat(git.ask("log", "-1", "--format=%s")).contains("first\n");
         assertThat(git.ask("rev-parse", "--verify", "--quiet", "nowhere^{commit}"))
                 .isEmpty();
+    }
+
+    @Test
+    void shouldReadARepositoryOfAnotherUser() throws IOException {
+        assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "only root can give files away");
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (final Path file : files.toList()) {
+                Files.setAttribute(file, "unix:uid", 65_534);
+            }
+        }
+
+        assertThat(git.ask("log", "-1", "--format=%s")).contains("first\n");
     }
 
     @Test
