@@ -53,7 +53,8 @@ public final class Damage {
     private static String wayOut(final Path file) {
         final Path parent = file.toAbsolutePath().getParent();
         if (parent != null && parent.endsWith(LOG_DIRECTORY)) {
-            return "nothing was changed; scripts/log repair " + parent.getParent()
+            return "nothing was changed; scripts/log repair "
+                    + PathText.quoted(parent.resolve("..").normalize())
                     + " removes the log from there on, and the node gets the removed entries from the other members";
         }
         return parent != null && parent.endsWith(SNAPSHOT_DIRECTORY)

@@ -38,4 +38,10 @@ public final class PathText {
     public static void checkWorkingDirectory() {
         parse(System.getProperty("user.dir", ""));
     }
+
+    /** Returns a path as the argument of a command that the user may copy into a shell. */
+    public static String quoted(final Path path) {
+        final String text = path.toString();
+        return text.matches("[\\p{L}\\p{N}/._:+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.archive.ArchiveReport;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
+import io.balsa.disk.PathText;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.node.ArchiveBackup;
 import io.balsa.node.OfflineBackup;
@@ -289,7 +290,7 @@ public final class BackupProgram {
         cluster.nodes()
                 .forEach(node -> out.println("node " + node.member().nodeId() + "  data " + node.dataDirectory()));
         out.println("restored: cluster=" + clusterId + ", index=" + index
-                + "; start it with: scripts/cluster start --dir " + target);
+                + "; start it with: scripts/cluster start --dir " + PathText.quoted(target));
         return CommandLine.ExitCode.OK;
     }
 

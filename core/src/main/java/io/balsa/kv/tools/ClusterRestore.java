@@ -101,7 +101,10 @@ final class ClusterRestore {
         try {
             return SnapshotCopy.verify(disk, backup, progress);
         } catch (final StorageException e) {
-            throw e.isDamage() ? new ClusterException(e.finding() + "; use another backup", e) : e;
+            throw e.isDamage()
+                    ? new ClusterException(
+                            e.finding() + "; use another backup, or unpack this one if it is compressed", e)
+                    : e;
         }
     }
 

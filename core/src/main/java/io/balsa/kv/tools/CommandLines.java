@@ -37,6 +37,9 @@ final class CommandLines {
 
     private static final Path OUTPUT = Path.of("/proc/self/fd/1");
 
+    /** Log format with one line per event. The time names its zone, so {@code scripts/backup} accepts it as it is. */
+    private static final String LOG_FORMAT = "%1$tFT%1$tT.%1$tL%1$tz %4$s %5$s%6$s%n";
+
     private CommandLines() {}
 
     /**
@@ -78,6 +81,9 @@ final class CommandLines {
     static int run(final CommandLine commandLine, final PrintStream out, final String... arguments) {
         // Numbers must look the same in every locale.
         Locale.setDefault(Locale.ROOT);
+        if (System.getProperty("java.util.logging.SimpleFormatter.format") == null) {
+            System.setProperty("java.util.logging.SimpleFormatter.format", LOG_FORMAT);
+        }
         final String program = commandLine.getCommandName();
         final int exitCode;
         try {

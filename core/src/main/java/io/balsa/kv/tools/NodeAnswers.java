@@ -32,9 +32,11 @@ record NodeAnswers(long clusterId) {
             checkRuns(node);
             if (System.nanoTime() - deadlineNs >= 0) {
                 throw new ClusterException(withLogTail(
-                        "no answer within " + timeout.toMillis() + " ms: node="
-                                + node.member().nodeId(),
-                        node));
+                                "a running node gives no answer within " + timeout.toMillis() + " ms: node="
+                                        + node.member().nodeId() + ", address="
+                                        + node.member().clientAddress(),
+                                node)
+                        + System.lineSeparator() + "wait for it, or check that this address leads to it");
             }
             NodeProcess.pause();
         }

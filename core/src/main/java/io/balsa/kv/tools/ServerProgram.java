@@ -35,9 +35,6 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "KvServer", description = "Runs one node of a replicated key-value store.", sortOptions = false)
 public final class ServerProgram implements Callable<Integer> {
-    /** Log format with one line per event. The time names its zone, so {@code scripts/backup} accepts it as it is. */
-    private static final String LOG_FORMAT = "%1$tFT%1$tT.%1$tL%1$tz %4$s %5$s%6$s%n";
-
     @Spec
     private CommandSpec spec;
 
@@ -75,9 +72,6 @@ public final class ServerProgram implements Callable<Integer> {
 
     /** Runs the node until it stops, and returns the exit code. */
     public static int run(final String... arguments) {
-        if (System.getProperty("java.util.logging.SimpleFormatter.format") == null) {
-            System.setProperty("java.util.logging.SimpleFormatter.format", LOG_FORMAT);
-        }
         return CommandLines.run(commandLine(), System.out, arguments);
     }
 

@@ -158,7 +158,10 @@ class BackupProgramTest {
         final byte[] bytes = Files.readAllBytes(backup());
         bytes[700] ^= 1;
         Files.write(backup(), bytes);
-        assertRefused(1, "verify " + backup(), "found=bytes that fail its checksum; use another backup");
+        assertRefused(
+                1,
+                "verify " + backup(),
+                "found=bytes that fail its checksum; use another backup, or unpack this one if it is compressed");
         assertRefused(1, "restore " + backup() + " --to " + target() + " --cluster-id 99", "storage is damaged");
         assertThat(target()).isEmptyDirectory();
 

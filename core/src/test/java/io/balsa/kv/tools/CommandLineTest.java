@@ -2,9 +2,12 @@ package io.balsa.kv.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.disk.DiskLock;
 import io.balsa.disk.FileDisk;
+import io.balsa.disk.PathText;
+import io.balsa.testing.Ports;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,6 +19,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -184,6 +188,27 @@ class CommandLineTest {
         assertThat(cluster.node(1).isRunning()).isFalse();
         assertThat(cluster.node(1).kill()).isFalse();
         assertThat(cluster("kill 1")).isEqualTo(1);
+    }
+
+    /** A node that joins with a wrong address runs well, so its log shows no cause. */
+    @Test
+    void shouldNameTheAddressWhenARunningNodeDoesNotAnswer() throws IOException {
+        final ClusterProcesses cluster = ClusterProcesses.create(folder, 1, Ports.free(), NodeProfile.ofDefaults());
+        final ProcessHandle self = ProcessHandle.current();
+        Files.writeString(
+                folder.resolve("node-1").resolve("process.properties"),
+                "pid=" + self.pid() + "\nstart.epoch.ms="
+                        + self.info().startInstant().orElseThrow().toEpochMilli() + "\n");
+
+        assertThatThrownBy(() -> cluster.awaitAnswer(cluster.node(1), Duration.ZERO))
+                .hasMessageContaining("address=" + cluster.node(1).member().clientAddress())
+                .hasMessageContaining("check that this address leads to it");
+    }
+
+    @Test
+    void shouldQuoteAPathWhenAShellWouldChangeIt() {
+        assertThat(PathText.quoted(Path.of("/srv/balsa-1.0_b"))).isEqualTo("/srv/balsa-1.0_b");
+        assertThat(PathText.quoted(Path.of("/srv/ann's copy"))).isEqualTo("'/srv/ann'\\''s copy'");
     }
 
     @Test
