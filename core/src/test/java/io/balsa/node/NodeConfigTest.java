@@ -195,11 +195,9 @@ class NodeConfigTest {
     @ValueSource(
             strings = {
                 "\"/srv/balsa\"",
-                "\u201C/srv/balsa\u201D",
                 "~/balsa",
                 "C:balsa",
                 "/srv/ba\tlsa",
-                "/srv/balsa\u200B",
                 "file:/srv/balsa",
                 "${HOME}/balsa",
                 "$HOME/balsa",
@@ -220,6 +218,12 @@ class NodeConfigTest {
                 .build();
         assertThat(NodeConfig.fromProperties(config.toProperties()).dataDirectory())
                 .isEqualTo(Path.of(asItStands));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\u201C/srv/balsa\u201D", "/srv/balsa\u200B"})
+    void shouldRejectAPathWithTheTypographyOfAWebPage(final String path) {
+        assertThatThrownBy(() -> with("data.dir", path)).hasMessageContaining("not a plain path: data.dir=" + path);
     }
 
     @ParameterizedTest

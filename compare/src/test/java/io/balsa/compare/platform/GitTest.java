@@ -2,7 +2,7 @@ package io.balsa.compare.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +33,9 @@ class GitTest {
 
     @Test
     void shouldReadARepositoryOfAnotherUser() throws IOException {
-        assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "only root can give files away");
+        assumeThatCode(() -> Files.setAttribute(folder, "unix:uid", 65_534))
+                .as("only root can give files away")
+                .doesNotThrowAnyException();
         try (Stream<Path> files = Files.walk(folder)) {
             for (final Path file : files.toList()) {
                 Files.setAttribute(file, "unix:uid", 65_534);
