@@ -108,6 +108,11 @@ public final class KvLock implements AutoCloseable {
         return token;
     }
 
+    /** Returns the key that stands for this holder. Its create revision is the {@link #token}. */
+    public byte[] key() {
+        return key.from().clone();
+    }
+
     /** Returns a condition that holds as long as this client has the lock. Add it to each transaction that depends on the lock. */
     public KvCompare isHeld() {
         return KvCompare.number(key, KvCompare.Property.CREATE_REVISION, KvCompare.Relation.EQUAL, token);

@@ -71,7 +71,7 @@ public final class ClusterProgram {
                 new KeyCommands.Append(clients, out),
                 new KeyCommands.Delete(clients, out),
                 new KeyCommands.Cas(clients, out),
-                new KeyCommands.Scan(clients, out),
+                new ScanCommand(clients, out),
                 new TxnCommand(clients, out),
                 new WatchCommand(clients, out),
                 new HistoryCommand(clients, out),

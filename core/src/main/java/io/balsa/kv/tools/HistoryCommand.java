@@ -6,12 +6,12 @@ import io.balsa.kv.KvRead;
 import io.balsa.kv.store.HistoryLimits;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code scripts/cluster history}: prints earlier values, and sets how many the store keeps. */
 @Command(
@@ -25,12 +25,8 @@ final class HistoryCommand implements Callable<Integer> {
 
     private final PrintStream out;
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "PREFIX",
-            defaultValue = "",
-            description = "Prefix of the keys; default: all.")
-    private String prefix = "";
+    @Mixin
+    private final RangeOption keys = new RangeOption();
 
     @Option(
             names = "--show",
@@ -43,6 +39,18 @@ final class HistoryCommand implements Callable<Integer> {
             paramLabel = "BYTES",
             description = "Keep this much history from now on: a number such as 64M, all, or none.")
     private @Nullable String keep;
+
+    @Option(
+            names = "--keep-revisions",
+            paramLabel = "N",
+            description = "Keep about this many revisions from now on. Limits that are not given are removed.")
+    private @Nullable Long keptRevisions;
+
+    @Option(
+            names = "--keep-seconds",
+            paramLabel = "SECONDS",
+            description = "Keep changes for about this time from now on. Limits that are not given are removed.")
+    private @Nullable Integer keptSeconds;
 
     @Option(
             names = "--forget-before",
@@ -59,11 +67,12 @@ final class HistoryCommand implements Callable<Integer> {
     public Integer call() {
         CommandLines.checkAtLeast("--show", shown, 1);
         CommandLines.checkAtLeast("--forget-before", oldest, 1);
-        if (!prefix.isEmpty() && (keep != null || oldest != null)) {
-            throw new IllegalArgumentException("the history is kept for all keys together: prefix=" + prefix
+        final KvRange range = keys.range();
+        final @Nullable HistoryLimits limits = limits();
+        if (!keys.isAll() && (limits != null || oldest != null)) {
+            throw new IllegalArgumentException("the history is kept for all keys together: keys=" + range
                     + "; use --keep and --forget-before without a prefix");
         }
-        final @Nullable HistoryLimits limits = keep == null ? null : limits(keep);
         try (KvClient client = store.connect()) {
             if (limits != null) {
                 client.limitHistory(limits);
@@ -72,14 +81,14 @@ final class HistoryCommand implements Callable<Integer> {
                 client.compact(oldest);
             }
             if (shown != null) {
-                client.read(KvRead.of(KvRange.prefix(prefix)).revision(shown))
+                client.read(KvRead.of(range).revision(shown))
                         .records()
                         .forEach(record -> RecordLine.print(out, "", record.key(), record.value()));
             } else if (limits == null && oldest == null) {
                 if (!client.state().limits().keepSomething()) {
                     throw new ClusterException("the store keeps no history; start it with: cluster history --keep 64M");
                 }
-                client.changes(KvRange.prefix(prefix), change -> WatchCommand.print(out, change));
+                client.changes(range, change -> WatchCommand.print(out, change));
             } else {
                 out.println("OK revision=" + client.state().revision());
             }
@@ -87,18 +96,28 @@ final class HistoryCommand implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    private static HistoryLimits limits(final String text) {
-        if (text.equals("all")) {
-            return HistoryLimits.EVERYTHING;
+    /** Returns null if the user sets no limit. */
+    private @Nullable HistoryLimits limits() {
+        CommandLines.checkAtLeast("--keep-revisions", keptRevisions, 1);
+        CommandLines.checkAtLeast("--keep-seconds", keptSeconds, 1);
+        if (keptRevisions == null && keptSeconds == null && (keep == null || keep.equals("none"))) {
+            return keep == null ? null : HistoryLimits.NOTHING;
         }
-        if (text.equals("none")) {
-            return HistoryLimits.NOTHING;
+        if ("none".equals(keep)) {
+            throw new IllegalArgumentException("--keep none contradicts the other limit; use only one of them");
         }
+        return new HistoryLimits(
+                keptRevisions == null ? Long.MAX_VALUE : keptRevisions,
+                keep == null || keep.equals("all") ? Long.MAX_VALUE : bytes(keep),
+                keptSeconds == null ? Long.MAX_VALUE : TimeUnit.SECONDS.toMillis(keptSeconds));
+    }
+
+    private static long bytes(final String text) {
         if (!text.matches("[1-9][0-9]{0,8}[KMGkmg]?")) {
             throw new IllegalArgumentException("not a number of bytes: --keep=" + text + "; write 64M, all or none");
         }
         final int shift = "KMG".indexOf(Character.toUpperCase(text.charAt(text.length() - 1))) + 1;
         final String digits = shift > 0 ? text.substring(0, text.length() - 1) : text;
-        return new HistoryLimits(Long.MAX_VALUE, Long.parseLong(digits) << (10 * shift), Long.MAX_VALUE);
+        return Long.parseLong(digits) << (10 * shift);
     }
 }

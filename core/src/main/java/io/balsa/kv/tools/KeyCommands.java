@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands of {@code scripts/cluster} that read and write single keys, and {@code scan}. */
+/** The commands of {@code scripts/cluster} that read and write single keys. */
 final class KeyCommands {
     private KeyCommands() {}
 
@@ -42,51 +42,6 @@ final class KeyCommands {
                 out.writeBytes(entry.value());
                 out.println();
             });
-        }
-    }
-
-    @Command(
-            name = "scan",
-            description = "Print keys and values in key order, separated by a tab. Line ends in them are shown as \\n.")
-    static final class Scan implements Callable<Integer> {
-        @Mixin
-        private final ReaderOption store;
-
-        private final PrintStream out;
-
-        @Parameters(
-                arity = "0..1",
-                paramLabel = "PREFIX",
-                defaultValue = "",
-                description = "Prefix of the keys; default: all keys.")
-        private String prefix = "";
-
-        @Option(
-                names = "--limit",
-                paramLabel = "N",
-                defaultValue = "0",
-                description = "Maximum number of entries; 0: all.")
-        private int limit;
-
-        @Option(names = "--keys", description = "Print only the keys.")
-        private boolean keysOnly;
-
-        Scan(final StoreClients clients, final PrintStream out) {
-            store = new ReaderOption(clients);
-            this.out = out;
-        }
-
-        @Override
-        public Integer call() {
-            if (limit < 0) {
-                throw new IllegalArgumentException(
-                        "not a limit: --limit=" + limit + "; use 1 or more, or omit the option");
-            }
-            return store.with(client -> client.scanAll(
-                    bytes(prefix),
-                    limit,
-                    keysOnly,
-                    entry -> RecordLine.print(out, "", entry.key(), keysOnly ? null : entry.value())));
         }
     }
 

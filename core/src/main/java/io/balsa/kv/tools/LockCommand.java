@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvLock;
+import io.balsa.kv.KvRecord;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
         name = "lock",
         description =
                 "Run a program while no other holder of the lock runs. The exit code is that of the program. The"
-                        + " variable BALSA_TOKEN is higher for each later holder. If the lock is lost, or if this command is stopped, the program gets SIGTERM.")
+                        + " variable BALSA_TOKEN is higher for each later holder, and BALSA_LOCK is its key. If the lock is lost, or if this command is stopped, the program gets SIGTERM.")
 final class LockCommand implements Callable<Integer> {
     private static final long LOOK_MS = 50;
 
@@ -33,7 +34,7 @@ final class LockCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of the lock.")
     private String name = "";
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "PROGRAM", description = "The program and its arguments.")
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "PROGRAM", description = "The program and its arguments.")
     private List<String> program = List.of();
 
     @Option(
@@ -45,6 +46,9 @@ final class LockCommand implements Callable<Integer> {
 
     @Option(names = "--wait", paramLabel = "SECONDS", description = "Give up after this time; default: no limit.")
     private @Nullable Integer waitSeconds;
+
+    @Option(names = "--holder", description = "Run no program. Print the token, the key and the value of the holder.")
+    private boolean showsHolder;
 
     LockCommand(final StoreClients clients, final PrintStream out) {
         store = new StoreOption(clients);
@@ -60,6 +64,9 @@ final class LockCommand implements Callable<Integer> {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("the name of the lock is empty; use 1 character or more");
         }
+        if (showsHolder) {
+            return printHolder();
+        }
         final List<String> command = command();
         final Duration maxWait = waitSeconds == null ? Duration.ofDays(365) : Duration.ofSeconds(waitSeconds);
         final byte[] value = ("pid=" + ProcessHandle.current().pid()).getBytes(UTF_8);
@@ -71,14 +78,28 @@ final class LockCommand implements Callable<Integer> {
             }
             try (lock) {
                 out.flush();
-                return hold(lock, start(command, lock.token()));
+                return hold(lock, start(command, lock));
             }
         }
     }
 
+    private int printHolder() {
+        if (!program.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--holder runs no program: " + program.get(0) + "; write: lock --holder NAME");
+        }
+        return store.with(client -> {
+            final KvRecord holder = client.holder(name);
+            if (holder == null) {
+                throw new ClusterException("the lock has no holder: name=" + name);
+            }
+            RecordLine.print(out, holder.createRevision() + "\t", holder.key(), holder.value());
+        });
+    }
+
     /** Returns the program and its arguments, without the {@code --} that may precede them. */
     private List<String> command() {
-        final List<String> words = program.subList(program.get(0).equals("--") ? 1 : 0, program.size());
+        final List<String> words = program.subList(program.indexOf("--") == 0 ? 1 : 0, program.size());
         if (words.isEmpty()) {
             throw new IllegalArgumentException("the program is missing; write: lock NAME PROGRAM");
         }
@@ -128,9 +149,10 @@ final class LockCommand implements Callable<Integer> {
         }
     }
 
-    private static Process start(final List<String> command, final long token) {
+    private static Process start(final List<String> command, final KvLock lock) {
         final ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        builder.environment().put("BALSA_TOKEN", Long.toString(token));
+        builder.environment().put("BALSA_TOKEN", Long.toString(lock.token()));
+        builder.environment().put("BALSA_LOCK", new String(lock.key(), UTF_8));
         try {
             return builder.start();
         } catch (final IOException e) {

@@ -5,17 +5,18 @@ import io.balsa.kv.KvClient;
 import io.balsa.kv.KvRange;
 import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecord;
+import io.balsa.kv.KvWatch;
 import io.balsa.kv.KvWatcher;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code scripts/cluster watch}: prints the changes of keys as they happen. */
 @Command(
@@ -29,18 +30,20 @@ final class WatchCommand implements Callable<Integer> {
 
     private final PrintStream out;
 
-    @Parameters(
-            arity = "0..1",
-            paramLabel = "PREFIX",
-            defaultValue = "",
-            description = "Prefix of the keys; default: all.")
-    private String prefix = "";
+    @Mixin
+    private final RangeOption keys = new RangeOption();
 
     @Option(names = "--since", paramLabel = "REVISION", description = "Start with the changes of this revision.")
     private @Nullable Long since;
 
     @Option(names = "--count", paramLabel = "N", description = "Exit after N changes.")
     private @Nullable Integer count;
+
+    @Option(
+            names = "--progress",
+            paramLabel = "SECONDS",
+            description = "At this interval, also print the revision up to which all changes were printed.")
+    private @Nullable Integer progressSeconds;
 
     WatchCommand(final StoreClients clients, final PrintStream out) {
         store = new StoreOption(clients);
@@ -51,17 +54,17 @@ final class WatchCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         CommandLines.checkAtLeast("--since", since, 1);
         CommandLines.checkAtLeast("--count", count, 1);
+        CommandLines.checkAtLeast("--progress", progressSeconds, 1);
+        final KvRange range = keys.range();
         final Printer printer = new Printer(out, count == null ? Long.MAX_VALUE : count);
         try (KvClient client = store.connect()) {
-            final KvRange range = KvRange.prefix(prefix);
             // A read fails if the user lacks the rights. A watch would wait for them without a message.
             client.read(KvRead.of(range).countOnly());
-            if (since == null) {
-                client.watch(range, printer);
-            } else {
-                client.watch(range, since, printer);
+            final KvWatch watch = since == null ? client.watch(range, printer) : client.watch(range, since, printer);
+            final long intervalSeconds = progressSeconds == null ? Long.MAX_VALUE : progressSeconds;
+            while (!printer.ended.await(intervalSeconds, TimeUnit.SECONDS)) {
+                printer.printProgress(watch.revision());
             }
-            printer.ended.await();
         }
         if (printer.oldestRevision > 0) {
             throw new ClusterException("the store has forgotten changes: oldest revision=" + printer.oldestRevision
@@ -82,8 +85,18 @@ final class WatchCommand implements Callable<Integer> {
             left = count;
         }
 
+        /** After the last wanted change, the watch may pass changes that are not printed. */
+        synchronized void printProgress(final long revision) {
+            if (left > 0) {
+                out.println(revision + "\tprogress");
+            }
+            if (out.checkError()) {
+                ended.countDown();
+            }
+        }
+
         @Override
-        public boolean onChanges(final List<KvChange> changes, final long revision) {
+        public synchronized boolean onChanges(final List<KvChange> changes, final long revision) {
             for (final KvChange change : changes) {
                 if (left > 0) {
                     left--;

@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.InProcessNodes;
+import io.balsa.kv.KvClient;
+import io.balsa.kv.KvTxn;
+import io.balsa.kv.store.HistoryLimits;
 import io.balsa.testing.Background;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Spin;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -103,6 +107,109 @@ class StoreCommandsTest {
             assertThat(run("delete", "city", "Faro")).startsWith("1 ");
             assertThat(run("delete", "city", "Porto")).startsWith("0 OK");
             assertThat(run("delete", "city")).isEqualTo("1 cluster delete: no such key: city\n");
+        }
+    }
+
+    @Test
+    void shouldSelectSortAndCountKeys() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
+            addresses = nodes.clientAddresses();
+            Spin.until(() -> run("history", "--keep-revisions", "500", "--keep-seconds", "3600")
+                    .startsWith("0 OK"));
+            try (KvClient client = KvClient.open(addresses)) {
+                assertThat(client.state().limits()).isEqualTo(new HistoryLimits(500, Long.MAX_VALUE, 3_600_000));
+            }
+            run("put", "b", "3");
+            run("put", "ab", "1");
+            run("put", "a", "2");
+            run("put", "b", "0");
+
+            assertThat(run("scan", "--start", "ab", "--end", "b")).isEqualTo("0 ab\t1\n");
+            assertThat(run("scan", "--start", "ab", "--keys")).isEqualTo("0 ab\nb\n");
+            assertThat(run("scan", "--end", "b", "--count")).isEqualTo("0 2\n");
+            assertThat(run("scan", "--sort", "value", "--keys")).isEqualTo("0 b\nab\na\n");
+            assertThat(run("scan", "--sort", "created", "--reverse", "--limit", "1"))
+                    .isEqualTo("0 a\t2\n");
+            assertThat(run("scan", "b", "--revisions")).isEqualTo("0 2\t5\t2\tb\t0\n");
+            assertThat(run("history", "a", "--exact")).isEqualTo("0 4\tput\ta\t2\n");
+            assertThat(run("watch", "--start", "a", "--end", "ab", "--since", "2", "--count", "1"))
+                    .isEqualTo("0 4\tput\ta\t2\n");
+
+            assertThat(run("scan", "a", "--end", "b")).startsWith("2 cluster scan: the keys are selected twice");
+            assertThat(run("scan", "--start", "b", "--end", "a")).startsWith("2 cluster scan: the range is empty");
+            assertThat(run("scan", "--sort", "size")).startsWith("2 cluster scan: no such order");
+            assertThat(run("watch", "--exact")).startsWith("2 cluster watch: the key is missing");
+            assertThat(run("history", "--keep", "none", "--keep-seconds", "5")).startsWith("2 ");
+        }
+    }
+
+    @Test
+    void shouldPrintTheProgressOfAWatchWhenOnlyOtherKeysChange() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
+            addresses = nodes.clientAddresses();
+            Spin.until(() -> run("history", "--keep", "1M").startsWith("0 OK"));
+            final ByteArrayOutputStream output = new ByteArrayOutputStream();
+            final CompletableFuture<Integer> watch = Background.supply(() -> run(
+                    new PrintStream(output, true, UTF_8),
+                    "watch",
+                    "a",
+                    "--since",
+                    "2",
+                    "--progress",
+                    "1",
+                    "--count",
+                    "1"));
+
+            run("put", "b", "1");
+            Spin.until(() -> output.toString(UTF_8).contains("2\tprogress\n"));
+            run("put", "a", "1");
+
+            assertThat(watch.join()).isZero();
+            assertThat(output.toString(UTF_8)).endsWith("3\tput\ta\t1\n");
+        }
+    }
+
+    @Test
+    void shouldExecuteNestedTransactionsWithConditionsOnRevisions() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
+            addresses = nodes.clientAddresses();
+            Spin.until(() -> txn("put a 1 put b 1 put c 1").startsWith("0 OK"));
+
+            assertThat(txn("changed a 2 put a 2")).isEqualTo("0 OK revision=3\n");
+            assertThat(txn("changed a 2 put a 3")).startsWith("1 a condition does not hold");
+            assertThat(txn("created a 2 begin exists x put y 1 else get a end delete-range b c"))
+                    .isEqualTo("0 a\t2\nOK revision=4\n");
+            assertThat(run("scan", "--keys")).isEqualTo("0 a\nc\n");
+
+            assertThat(txn("begin put a 1")).startsWith("2 cluster txn: a nested transaction is not closed");
+            assertThat(txn("put a 1 end")).startsWith("2 cluster txn: unknown word: end");
+            assertThat(txn("changed a new")).startsWith("2 cluster txn: not a revision");
+            assertThat(txn("begin ".repeat(KvTxn.MAX_DEPTH - 1) + "get a" + " end".repeat(KvTxn.MAX_DEPTH - 1)))
+                    .startsWith("0 a\t2\n");
+            assertThat(txn("begin ".repeat(KvTxn.MAX_DEPTH) + "get a")).startsWith("2 cluster txn: too many nested");
+        }
+    }
+
+    @Test
+    void shouldWriteOnlyWhileALockIsHeld() throws IOException {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
+            addresses = nodes.clientAddresses();
+            Spin.until(() -> run("lock", "--holder", "job").startsWith("1 cluster lock: the lock has no holder"));
+            final Path held = folder.resolve("held");
+            final String script = "printf '%s %s' \"$BALSA_LOCK\" \"$BALSA_TOKEN\" >\"$0.new\"; mv \"$0.new\" \"$0\";"
+                    + " while [ -e \"$0\" ]; do sleep 0.1; done";
+            final CompletableFuture<String> holder =
+                    Background.supply(() -> run("lock", "--ttl", "600", "job", "sh", "-c", script, held.toString()));
+            Spin.until(() -> Files.exists(held));
+            final String keyAndToken = Files.readString(held);
+            final String[] words = keyAndToken.split(" ", -1);
+
+            assertThat(run("lock", "--holder", "job")).startsWith("0 " + words[1] + "\t" + words[0] + "\tpid=");
+            assertThat(txn("created " + keyAndToken + " put result 1")).startsWith("0 OK");
+            Files.delete(held);
+            assertThat(holder.join()).startsWith("0 ");
+            assertThat(txn("created " + keyAndToken + " put result 2")).startsWith("1 a condition does not hold");
+            assertThat(run("lock", "job")).startsWith("2 cluster lock: the program is missing");
         }
     }
 
@@ -232,6 +339,10 @@ class StoreCommandsTest {
 
             assertThat(holder.join()).startsWith("1 cluster lock: the lock is lost, so the program was stopped");
         }
+    }
+
+    private String txn(final String words) {
+        return run("txn", words.split(" ", -1));
     }
 
     private int runWithoutOutput(final String command, final String... arguments) {
