@@ -9,12 +9,15 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -43,7 +46,10 @@ final class ApiServer implements AutoCloseable {
 
     private final EventLoopGroup workers;
     private final GrpcServer grpc;
+    private final Channel listener;
     private final int port;
+    /** After its end, it closes each connection that is added. */
+    private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     /**
      * Opens the port.
@@ -76,14 +82,15 @@ final class ApiServer implements AutoCloseable {
                 .channel(NioServerSocketChannel.class)
                 .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
-                .childHandler(new Connections(settings.tls(), detectors))
+                .childHandler(new Connections(settings.tls(), detectors, connections))
                 .bind(address)
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            close();
+            stopWorkers();
             throw new IOException(bound.cause().toString(), bound.cause());
         }
-        port = ((InetSocketAddress) bound.channel().localAddress()).getPort();
+        listener = bound.channel();
+        port = ((InetSocketAddress) listener.localAddress()).getPort();
         final Future<?> unused = workers.scheduleWithFixedDelay(grpc::sweep, 1, 1, TimeUnit.SECONDS);
     }
 
@@ -95,7 +102,17 @@ final class ApiServer implements AutoCloseable {
     /** Closes the port and all connections. */
     @Override
     public void close() {
+        if (workers.isShuttingDown()) {
+            return;
+        }
+        // If a worker is busy when it is told to stop, it may end without closing its channels.
+        listener.close().awaitUninterruptibly(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
         grpc.stop();
+        connections.close().awaitUninterruptibly(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
+        stopWorkers();
+    }
+
+    private void stopWorkers() {
         workers.shutdownGracefully(0, CLOSE_TIMEOUT_S, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
@@ -103,14 +120,17 @@ final class ApiServer implements AutoCloseable {
     private static final class Connections extends ChannelInitializer<Channel> {
         private final @Nullable SslContext tls;
         private final Supplier<HttpDetector> detectors;
+        private final ChannelGroup all;
 
-        Connections(final @Nullable SslContext tls, final Supplier<HttpDetector> detectors) {
+        Connections(final @Nullable SslContext tls, final Supplier<HttpDetector> detectors, final ChannelGroup all) {
+            this.all = all;
             this.tls = tls;
             this.detectors = detectors;
         }
 
         @Override
         protected void initChannel(final Channel channel) {
+            all.add(channel);
             if (tls != null) {
                 channel.pipeline().addLast(tls.newHandler(channel.alloc()));
             }
