@@ -8,6 +8,7 @@ import io.balsa.network.FreePorts;
 import io.balsa.network.OwnHost;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import java.io.IOException;
@@ -74,7 +75,7 @@ final class JoinCommand implements Callable<Integer> {
             names = "--config",
             paramLabel = "FILE",
             description =
-                    "Further settings of the new node, such as those for TLS. It may be the file of another member: its advertise, members and data.dir are ignored.")
+                    "Further settings of the new node, such as those for TLS. It may be the file of another member: its advertise, members, data.dir and zone are ignored.")
     private @Nullable Path config;
 
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Any other setting; repeat the option for more.")
@@ -188,10 +189,12 @@ final class JoinCommand implements Callable<Integer> {
         }
     }
 
-    private Properties givenSettings() {
+    /** Returns the settings from the file and the options. */
+    Properties givenSettings() {
         final Properties settings = config == null ? new Properties() : ServerProgram.read(config);
         OTHERS_KEYS.forEach(settings::remove);
         settings.remove("advertise");
+        settings.remove(NodeSetting.ZONE.key());
         for (final String key : further.keySet()) {
             if (OTHERS_KEYS.contains(key)) {
                 throw new IllegalArgumentException("the cluster or the folder decides this setting: --set " + key

@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.node.Member;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** Tests the mistakes that {@code join} must find before it changes the cluster. */
 class JoinCommandTest {
@@ -39,6 +44,19 @@ class JoinCommandTest {
 
         assertThat(errors.toString()).contains(expected).hasLineCount(1);
         assertThat(exitCode).isEqualTo(2);
+    }
+
+    @Test
+    void shouldNotTakeTheZoneOfAnotherMember(@TempDir final Path folder) throws IOException {
+        final String config = "--config=" + Files.writeString(folder.resolve("other"), "zone=1\ntick.ms=20\n");
+
+        assertThat(settings(folder, "--seed=unused", config)).containsOnlyKeys("tick.ms");
+        assertThat(settings(folder, "--seed=unused", config, "--set=zone=2")).containsEntry("zone", "2");
+    }
+
+    private static Properties settings(final Path folder, final String... options) {
+        final JoinCommand command = new JoinCommand(() -> folder, new UserOption(), Duration.ZERO, System.out);
+        return CommandLine.populateCommand(command, options).givenSettings();
     }
 
     @ParameterizedTest
