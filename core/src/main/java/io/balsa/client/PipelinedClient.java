@@ -265,10 +265,17 @@ public final class PipelinedClient implements AutoCloseable {
     String whyNotSent() {
         final String timeout = "timeoutMs=" + TimeUnit.NANOSECONDS.toMillis(config.requestTimeoutNs());
         if (isDiskFull()) {
-            return "no session: the disk of the leader is full, or the disks of a majority are: leader="
-                    + leader.address() + ", " + timeout + "; free space there";
+            return "no session: the disk of the leader is full, or the disks of a majority are,"
+                    + " or a zone that commits need is away: leader=" + leader.address() + ", " + timeout
+                    + "; free space there or check the zones";
         }
-        if (leader.isUp() && commands.size() + queries.size() == 0) {
+        final boolean isIdle = leader.isUp() && commands.size() + queries.size() == 0;
+        if (isIdle && !commands.isConnected()) {
+            return "the leader has not opened a session in time: leader=" + leader.address() + ", " + timeout
+                    + "; check that a majority stores its entries, and a second zone if commits need one,"
+                    + " or raise the request timeout";
+        }
+        if (isIdle) {
             return "the leader was found too late: leader=" + leader.address() + ", " + timeout
                     + "; raise the request timeout if this happens often";
         }

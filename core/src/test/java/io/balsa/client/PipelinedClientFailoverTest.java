@@ -65,6 +65,17 @@ class PipelinedClientFailoverTest {
     }
 
     @Test
+    void shouldNotBlameTheSearchWhenTheLeaderOpensNoSession() {
+        cluster.node(1).busy = true;
+        final PipelinedClient client = driver.open(ClientConfig.of(cluster.members()));
+
+        driver.runUntil(() -> client.leadersFound() == 1);
+
+        assertThat(client.whyNotSent())
+                .contains("the leader has not opened a session in time: leader=" + cluster.address(1), "zone");
+    }
+
+    @Test
     void shouldFindTheLeaderWhenTheFirstMemberIsSilent() {
         cluster.elect(2);
         cluster.node(1).paused = true;
