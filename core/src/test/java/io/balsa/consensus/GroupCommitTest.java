@@ -147,7 +147,12 @@ class GroupCommitTest {
         assertThat(leader.raft().commitIndex()).as("one zone is known").isZero();
 
         leader.raft().zone(3, 2);
-        assertThat(leader.settle()).contains("commit 1");
+        leader.settle();
+        assertThat(leader.raft().commitIndex())
+                .as("not acknowledged in the second zone")
+                .isZero();
+
+        assertThat(leader.accept(3, 1).settle()).contains("commit 1");
     }
 
     @Test

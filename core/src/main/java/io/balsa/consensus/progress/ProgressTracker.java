@@ -94,10 +94,17 @@ public final class ProgressTracker {
         return groupCommit;
     }
 
-    /** Sets the zone of the member in a slot, 0 for none. The member keeps it as long as it is a member. */
+    /**
+     * Sets the zone of the member in a slot, 0 for none. The member keeps it as long as it is a member.
+     *
+     * <p>If the membership needs two zones, a member in another zone must acknowledge its entries again. It may have moved without its disk.
+     */
     public void zone(final int slot, final int zone) {
         if (zoneBySlot.length == 0) {
             zoneBySlot = new int[membership.memberCount()];
+        }
+        if (membership.needsTwoZones() && zone != zoneBySlot[slot] && progressBySlot.length > 0) {
+            progressBySlot[slot].onForgotten();
         }
         zoneBySlot[slot] = zone;
     }
