@@ -100,6 +100,11 @@ final class AdminRequests {
         memberships.begin(MembershipChange.of(Operation.ADD_LEARNER, newId), added);
     }
 
+    /** Lets this leader commit the first entry of its term without a second zone. */
+    void commitFirstEntryInOneZone() {
+        memberships.commitFirstEntryInOneZone();
+    }
+
     /** Requests another leader; see {@link RaftNode#transferLeadership}. */
     CompletableFuture<Void> transferLeadership(final int targetId) {
         final CompletableFuture<Void> done = new CompletableFuture<>();

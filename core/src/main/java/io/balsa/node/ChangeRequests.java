@@ -57,7 +57,7 @@ final class ChangeRequests {
             final int operation,
             final int targetId,
             final byte[] credentials) {
-        final Outcome refusal = refusal(connectionId, credentials);
+        final Outcome refusal = refusal(connectionId, operation, credentials);
         waiting.add(new Waiting(
                 connectionId,
                 correlationId,
@@ -67,7 +67,7 @@ final class ChangeRequests {
     }
 
     /** Returns how to reject a client that may not administer the cluster, or null. A node that is not the leader rejects all requests anyway. */
-    private @Nullable Outcome refusal(final long connectionId, final byte[] credentials) {
+    private @Nullable Outcome refusal(final long connectionId, final int operation, final byte[] credentials) {
         if (!raft.isLeader()) {
             return null;
         }
@@ -76,12 +76,27 @@ final class ChangeRequests {
         }
         final String reason = administrators.whyNot(connectionId, credentials);
         if (reason == null) {
-            return null;
+            return administrators.isCurrent(raft.term()) ? null : delay(operation);
         }
         // A new leader may not know the login yet. The client tries again.
         return new Outcome(
                 administrators.isCurrent(raft.term()) ? ResponseStatus.CHANGE_REFUSED : ResponseStatus.CHANGE_DELAYED,
                 reason);
+    }
+
+    /**
+     * Delays a change that only an old state permits. After a restart, that state may not contain any users yet. The client repeats the request.
+     * A transfer is not delayed, because it may be the only way to replace a leader that cannot commit.
+     */
+    private @Nullable Outcome delay(final int operation) {
+        if (operation == ClusterOperation.LEAD.value()) {
+            return null;
+        }
+        if (operation == ClusterOperation.LIFT_ZONES.value()) {
+            // While a zone is away, the state would otherwise stay old.
+            adminRequests.commitFirstEntryInOneZone();
+        }
+        return new Outcome(ResponseStatus.CHANGE_DELAYED, "the leader has not applied an entry of its term yet");
     }
 
     /** Answers the requests that have ended. Returns their number. */

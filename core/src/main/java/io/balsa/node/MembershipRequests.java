@@ -125,6 +125,11 @@ final class MembershipRequests {
         }
     }
 
+    /** See {@link ZoneRule#suspendForFirstCommit}. */
+    void commitFirstEntryInOneZone() {
+        zoneRule.suspendForFirstCommit();
+    }
+
     /** Returns the id of a node that would stop immediately after it joins, 0 for none. */
     private int tooOldId(final MembershipChange wanted) {
         for (int i = 0; i < wanted.operationCount(); i++) {
@@ -191,6 +196,7 @@ final class MembershipRequests {
 
     /** Continues the changes that wait for new voters. Returns the number of changes that no longer wait. */
     int admit() {
+        zoneRule.noteCommits();
         final int count = admissions.size();
         if (count > 0) {
             admissions.removeIf(this::proceed);

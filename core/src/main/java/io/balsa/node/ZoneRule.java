@@ -26,6 +26,11 @@ final class ZoneRule {
     private final Raft raft;
     private final IntPredicate isConnected;
 
+    /** Number of open requests to lift the rule. */
+    private int liftCount;
+    /** Term whose first commit needs only one zone, 0 for none. */
+    private long startingTerm;
+
     ZoneRule(final int nodeId, final Raft raft, final IntPredicate isConnected) {
         this.nodeId = nodeId;
         this.raft = raft;
@@ -84,15 +89,42 @@ final class ZoneRule {
      * Suspends the rule, and returns the change that lifts it. Without the rule, that is a change without effect, which older releases can read.
      */
     MembershipChange suspend() {
-        raft.groupCommit(false);
+        ignoreZones();
         return raft.membership().needsTwoZones() ? MembershipChange.twoZones(false) : VoterAdmission.NOTHING;
+    }
+
+    /** Suspends the rule until this leader has committed an entry of its term. */
+    void suspendForFirstCommit() {
+        startingTerm = raft.term();
+        ignoreZones();
+    }
+
+    /** Ends {@link #suspendForFirstCommit} when it is no longer needed. Called before each drain of the core. */
+    void noteCommits() {
+        if (startingTerm != 0
+                && (raft.term() != startingTerm || raft.status().termAt(raft.commitIndex()) == startingTerm)) {
+            startingTerm = 0;
+            resume();
+        }
+    }
+
+    private void ignoreZones() {
+        raft.groupCommit(false);
+    }
+
+    private void resume() {
+        if (liftCount == 0 && startingTerm == 0) {
+            raft.groupCommit(raft.membership().needsTwoZones());
+        }
     }
 
     /** Returns a future for a request to lift the rule. Its end also ends the suspension, and then completes the future of the caller. */
     CompletableFuture<Membership> resumeBefore(final CompletableFuture<Membership> done) {
+        liftCount++;
         final CompletableFuture<Membership> ended = new CompletableFuture<>();
         final CompletableFuture<Membership> unused = ended.whenComplete((membership, failure) -> {
-            raft.groupCommit(raft.membership().needsTwoZones());
+            liftCount--;
+            resume();
             if (failure == null) {
                 done.complete(membership);
             } else {

@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import io.balsa.snapshot.SnapshotSink;
 import io.balsa.snapshot.SnapshotSource;
+import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateHash;
@@ -13,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Returns responses of the length in the command. Stores everything that a state machine can see: its commands and the limit for responses.
- * Version 1 of its commands needs the clock of the cluster.
+ * Version 1 of its commands needs the clock of the cluster. After the first command, administrators need credentials.
  */
 final class FillingMachine implements TimedStateMachine {
     private final int commandVersion;
@@ -65,6 +66,13 @@ final class FillingMachine implements TimedStateMachine {
     @Override
     public void query(final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {
         throw new UnsupportedOperationException("not asked");
+    }
+
+    @Override
+    public void checkAdministrator(final byte[] credentials) {
+        if (hash != StateHash.SEED && credentials.length == 0) {
+            throw new CommandRejectedException("no credentials");
+        }
     }
 
     @Override

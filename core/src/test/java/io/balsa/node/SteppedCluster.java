@@ -10,6 +10,7 @@ import io.balsa.client.IngressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.client.StatusSource;
 import io.balsa.codec.SessionOpenPayload;
+import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.codec.sbe.entry.CommandEntryEncoder;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
@@ -53,6 +54,8 @@ final class SteppedCluster implements AutoCloseable {
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
     private static final int COMMANDS = 12;
     private static final int BYTES_BETWEEN_REPLIES = 3_500;
+    /** Correlation id of the requests of operators. */
+    private static final long CHANGE_ID = 2;
 
     private final Random random = new Random(7);
     private final InProcessNetwork network = new InProcessNetwork(MAX_MESSAGE_BYTES, 1, 2, 3);
@@ -175,6 +178,16 @@ final class SteppedCluster implements AutoCloseable {
         final CompletableFuture<?> done = leader().node().changeMembership(change);
         await(done::isDone);
         done.join();
+    }
+
+    /** Sends the request of an operator to a node, and returns the status of the answer. */
+    ResponseStatus change(final int nodeId, final ClusterOperation operation, final byte[] credentials) {
+        final Port port = Objects.requireNonNull(ports[nodeId - 1]);
+        port.changeStatus = null;
+        assertThat(port.ingress.offerChangeCluster(1, CHANGE_ID, operation.value(), 0, credentials))
+                .isTrue();
+        await(() -> port.changeStatus != null);
+        return Objects.requireNonNull(port.changeStatus);
     }
 
     /** Waits until a node is leader. */
@@ -348,6 +361,7 @@ final class SteppedCluster implements AutoCloseable {
         private final EgressRing egress;
         private final GatewayCounters counters = new GatewayCounters();
         private @Nullable String answer;
+        private @Nullable ResponseStatus changeStatus;
 
         Port(final long gatewayId, final IngressRing ingress, final EgressRing egress) {
             this.gatewayId = gatewayId;
@@ -396,7 +410,10 @@ final class SteppedCluster implements AutoCloseable {
                 final DirectBuffer buffer,
                 final int offset,
                 final int length) {
-            throw new AssertionError("refused: status=" + ResponseStatus.of(status));
+            if (correlationId != CHANGE_ID) {
+                throw new AssertionError("refused: status=" + ResponseStatus.of(status));
+            }
+            changeStatus = ResponseStatus.of(status);
         }
 
         @Override
