@@ -35,7 +35,7 @@ final class CommandRequests {
 
     private long sessionId = NO_SESSION;
     private long sessionCount;
-    /** Origin of the log in which the session was opened, 0 if unknown. */
+    /** Origin of the log that contains the session, 0 if no leader has named it yet. */
     private long sessionOrigin;
 
     private int window;
@@ -186,6 +186,9 @@ final class CommandRequests {
         final long logOrigin = leader.logOrigin();
         if (logOrigin != sessionOrigin && logOrigin != 0 && sessionOrigin != 0) {
             sessionId = NO_SESSION;
+        } else if (sessionOrigin == 0) {
+            // The session is older than the origin, for example because the cluster was upgraded.
+            sessionOrigin = logOrigin;
         }
         requests.rewind(leader.sendBuffer());
         isLeaderNew = true;
