@@ -1,6 +1,7 @@
 package io.balsa.tls;
 
 import java.nio.ByteBuffer;
+import java.nio.channels.Channel;
 
 /**
  * The header of a TLS record.
@@ -29,6 +30,11 @@ public final class TlsRecord {
      */
     public static boolean isHandshake(final short first) {
         return first == HANDSHAKE;
+    }
+
+    /** Returns whether an accepted connection has begun a TLS handshake. Its reader gets no byte until the handshake is complete. */
+    public static boolean hasBegunHandshake(final Channel accepted) {
+        return accepted instanceof TlsSocket socket && socket.isEncrypted();
     }
 
     /** Returns whether a buffer begins with a complete record. */

@@ -59,6 +59,10 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         return stream == null ? null : stream.peerCertificate();
     }
 
+    boolean isEncrypted() {
+        return isEncrypted;
+    }
+
     // ---- connecting
 
     @Override

@@ -2,6 +2,7 @@ package io.balsa.network.tcp;
 
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
+import io.balsa.tls.TlsRecord;
 import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the transport's thread.
  */
 final class InboundHandshake implements Consumer<SelectionKey> {
+    /** If all places are taken, a connection must send its first bytes within the time limit divided by this number. */
+    private static final int SILENT_PART = 20;
+
     private final HelloJudge judge;
     private final long timeoutNs;
     private final NetworkCounters counters;
@@ -22,8 +26,8 @@ final class InboundHandshake implements Consumer<SelectionKey> {
             Handshake.INTRODUCTION_LENGTH);
 
     private @Nullable SocketChannel channel;
-    private boolean hasDeadline;
-    private long deadlineNs;
+    private boolean isTimed;
+    private long startedAtNs;
 
     InboundHandshake(final HelloJudge judge, final long timeoutNs, final NetworkCounters counters) {
         this.judge = judge;
@@ -38,7 +42,7 @@ final class InboundHandshake implements Consumer<SelectionKey> {
     /** Starts the handshake of a new connection. */
     void begin(final SocketChannel newChannel) {
         channel = newChannel;
-        hasDeadline = false;
+        isTimed = false;
         hello.clear();
     }
 
@@ -78,16 +82,22 @@ final class InboundHandshake implements Consumer<SelectionKey> {
         }
     }
 
-    /** Ends the handshake if it takes too long. Returns the number of ended handshakes. */
-    int doWork(final long nowNs) {
-        if (channel == null) {
+    /**
+     * Ends the handshake if it takes too long. Returns the number of ended handshakes.
+     *
+     * @param isPlaceNeeded whether other connections may be waiting for a place
+     */
+    int doWork(final long nowNs, final boolean isPlaceNeeded) {
+        final SocketChannel current = channel;
+        if (current == null) {
             return 0;
         }
-        if (!hasDeadline) {
-            hasDeadline = true;
-            deadlineNs = nowNs + timeoutNs;
+        if (!isTimed) {
+            isTimed = true;
+            startedAtNs = nowNs;
         }
-        if (nowNs - deadlineNs < 0) {
+        final boolean isInTheWay = isPlaceNeeded && hello.isEmpty() && !TlsRecord.hasBegunHandshake(current);
+        if (nowNs - startedAtNs < (isInTheWay ? timeoutNs / SILENT_PART : timeoutNs)) {
             return 0;
         }
         counters.increment(NetworkCounter.HANDSHAKE_TIMEOUTS);

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts connections from members. Only a fixed number of connections can be in their handshake at the same time. Further connections wait
- * in the operating system's backlog. Handshakes have a time limit, so there will be space again.
+ * in the operating system's backlog. Handshakes have a time limit, so there will be space again. While connections have to wait, the limit
+ * is much shorter for those that send nothing. Otherwise, a port scanner could keep a member in the backlog until the member gives up.
  *
  * <p>Threading: the transport's thread.
  */
@@ -145,7 +146,7 @@ final class PeerAcceptor implements Consumer<SelectionKey> {
     int doWork(final long nowNs) {
         int workCount = 0;
         for (int i = 0; i < handshakes.length; i++) {
-            workCount += handshakes[i].doWork(nowNs);
+            workCount += handshakes[i].doWork(nowNs, isPaused);
         }
         if (isPaused && isRetryDue(nowNs) && freePlace() != null) {
             isPaused = false;

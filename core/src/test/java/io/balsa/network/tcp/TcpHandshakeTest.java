@@ -257,12 +257,13 @@ class TcpHandshakeTest {
     }
 
     @Test
-    void shouldAcceptOthersAfterManySilentConnections() {
+    void shouldAcceptOthersAfterManyUnfinishedHandshakes() {
         final TcpSettings narrow = settings.withHandshakes(2, SECOND_NS);
         final TcpNode node = opened(new TcpNode(1, narrow, handler1, TcpNode.member(2)));
         final List<RawPeer> silent = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             silent.add(opened(RawPeer.connect(node)));
+            silent.get(i).send(new byte[1]);
         }
         final TcpNode node2 = opened(
                 new TcpNode(2, settings.withHandshakes(1, 1000 * SECOND_NS), new RecordingHandler(), node.address()));
