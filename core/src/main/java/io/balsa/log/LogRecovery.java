@@ -115,6 +115,7 @@ final class LogRecovery {
         roomToOverwrite = newRoomToOverwrite();
         read.recovered(last.sequence() + (spare == null ? 0 : 1), lastIndex);
         // Delete leftovers only now: the manifest that excludes them may have been only in the page cache.
+        leftovers.remove(unfinishedAfter(last));
         for (final Path leftover : leftovers) {
             disk.delete(leftover);
         }
@@ -122,8 +123,13 @@ final class LogRecovery {
         final SegmentAllocator made = new SegmentAllocator(
                 disk, directory, identity, open, read, none, newRoomToOverwrite(), config.segmentBytes());
         made.continueAt(last.sequence() + 1, spare);
+        made.continueUnfinished();
         retired = none;
         allocator = made;
+    }
+
+    private Path unfinishedAfter(final LogSegment segment) {
+        return directory.resolve(SegmentLayout.fileName(segment.sequence() + 1) + SegmentLayout.UNFINISHED_SUFFIX);
     }
 
     private RoomToOverwrite newRoomToOverwrite() throws IOException {
@@ -277,8 +283,12 @@ final class LogRecovery {
         // Write the record again: it may have been read from the page cache only.
         cut.begin(segment);
         read.cut(segment.sequence(), cut.fromIndex() - 1);
-        for (int i = later.size() - 1; i >= 0; i--) {
+        for (int i = later.size() - 1; i > 0; i--) {
             disk.delete(later.get(i));
+        }
+        if (!later.isEmpty()) {
+            // The segment may be nearly full, and so may the disk. This file becomes the spare.
+            disk.rename(later.get(0), unfinishedAfter(segment));
         }
         disk.syncDirectory(directory);
         // Write zeroes to the end of the file: existing ones may come from an attempt whose sync failed.

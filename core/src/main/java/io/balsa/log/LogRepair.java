@@ -331,6 +331,6 @@ public final class LogRepair {
 
     private void makeEmptySegment(final LogManifest manifest) throws IOException {
         manifest.cut(manifest.firstSegment(), manifest.baseIndex());
-        SegmentAllocator.makeFirst(disk, directory, identity, config, manifest);
+        EmptyLog.makeFirst(disk, directory, identity, config, manifest);
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.agrona.BitUtil;
+import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,8 @@ final class SegmentAllocator {
     private @Nullable DiskFile unfinished;
     /** Whether the unfinished file is a reused one. */
     private boolean isReused;
+    /** Whether the unfinished file already has its disk space, see {@link #remove}. */
+    private boolean isKeptFromCut;
 
     private volatile int laidBytes;
     /** Cause of the last failure to create the spare; null if there was none. */
@@ -81,47 +84,6 @@ final class SegmentAllocator {
         this.retired = retired;
         this.roomToOverwrite = roomToOverwrite;
         this.segmentBytes = segmentBytes;
-    }
-
-    /**
-     * Creates the manifest and the first, empty segment of a new log.
-     *
-     * @param directory created if it is missing, otherwise emptied
-     * @throws StorageException if the log cannot be created, for example because the disk is full
-     */
-    static void makeLog(final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config) {
-        try {
-            disk.createDirectories(directory);
-            for (final Path file : disk.list(directory)) {
-                disk.delete(file);
-            }
-            try (LogManifest manifest = LogManifest.create(disk, directory, identity)) {
-                makeFirst(disk, directory, identity, config, manifest);
-            }
-        } catch (final IOException e) {
-            throw StorageException.of("log cannot be created", directory, e);
-        }
-    }
-
-    /** Creates the first, empty segment of a new log. */
-    static void makeFirst(
-            final Disk disk,
-            final Path directory,
-            final StorageIdentity identity,
-            final LogConfig config,
-            final LogManifest manifest) {
-        final SegmentAllocator allocator = new SegmentAllocator(
-                disk,
-                directory,
-                identity,
-                new OpenSegments(config.maxMappedSegments()),
-                manifest,
-                new RetiredSegments(disk, manifest),
-                new RoomToOverwrite(() -> Long.MAX_VALUE, 0),
-                config.segmentBytes());
-        allocator.continueAt(manifest.firstSegment(), null);
-        allocator.makeSpare();
-        allocator.close();
     }
 
     /** Returns the object that limits new files. */
@@ -317,8 +279,25 @@ final class SegmentAllocator {
         }
         discardUnfinished();
         disk.rename(file, unfinishedPath());
+        takeUnfinished();
+    }
+
+    /** Uses the unfinished file that an earlier process has left, if it has the length of a segment: see {@link #remove}. Otherwise deletes it. */
+    synchronized void continueUnfinished() throws IOException {
+        final int configuredBytes = segmentBytes;
+        if (disk.exists(unfinishedPath())) {
+            takeUnfinished();
+            if (spare != null || segmentBytes != configuredBytes) {
+                discardUnfinished();
+                segmentBytes = configuredBytes;
+            }
+        }
+    }
+
+    private void takeUnfinished() throws IOException {
         open.openAmongOthers(() -> unfinished = disk.open(unfinishedPath()));
         isReused = false;
+        isKeptFromCut = true;
         segmentBytes = (int) Objects.requireNonNull(unfinished).size();
     }
 
@@ -334,12 +313,16 @@ final class SegmentAllocator {
         taken = only;
     }
 
-    /** Closes the spare. Its file remains if it is complete. */
+    /** Closes the spare. Its file remains if it is complete, or if a cut has kept it: the log still needs that room after a start. */
     synchronized void close() {
         final LogSegment finished = spare;
         if (finished != null) {
             spare = null;
             release(finished);
+        }
+        if (isKeptFromCut) {
+            CloseHelper.quietClose(unfinished);
+            unfinished = null;
         }
         discardUnfinished();
     }
@@ -384,6 +367,7 @@ final class SegmentAllocator {
     private DiskFile begin() throws IOException {
         DiskFile file = openRetired();
         isReused = file != null;
+        isKeptFromCut = false;
         if (file == null) {
             roomToOverwrite.requireBeside(segmentBytes);
             final Path path = unfinishedPath();

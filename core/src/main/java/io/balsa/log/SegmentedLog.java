@@ -77,7 +77,7 @@ public final class SegmentedLog implements LogStore {
 
     /** Creates the log of a new node with one empty segment. The directory is created if it is missing, otherwise emptied. */
     static void create(final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config) {
-        SegmentAllocator.makeLog(disk, directory, identity, config);
+        EmptyLog.makeLog(disk, directory, identity, config);
     }
 
     /**

@@ -8,6 +8,7 @@ import static io.balsa.log.LogFixture.newLog;
 import static io.balsa.log.LogFixture.open;
 import static io.balsa.log.LogFixture.read;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.codec.EntryFrame;
 import io.balsa.disk.CopyingDisk;
@@ -17,6 +18,7 @@ import io.balsa.disk.WatchedDisk;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -169,6 +171,45 @@ class LogRollTest {
         }
         try (SegmentedLog log = open(disk)) {
             assertThat(read(log)).hasSize(15).endsWith(new LogFixture.Entry(2, 1000));
+        }
+    }
+
+    /** The cut leaves a segment that is nearly full. The first entry of a term is appended without a check for room. */
+    @Test
+    void shouldKeepItsRoomOnAFullDiskWhenItIsRestartedAfterACut() {
+        try (SegmentedLog log = newLog(disk)) {
+            append(log, 15, 1, 1000);
+            log.truncateSuffix(11);
+        }
+        disk.leaveRoom(0);
+
+        assertRoomForElections(disk);
+    }
+
+    @Test
+    void shouldKeepItsRoomOnAFullDiskWhenTheProcessEndsDuringACut() {
+        boolean isCut = true;
+        for (int operation = 1; isCut; operation++) {
+            final SimDisk before = new SimDisk();
+            final SegmentedLog log = newLog(before);
+            append(log, 15, 1, 1000);
+            log.force();
+            before.cutPowerAfter(operation);
+            isCut = catchThrowableOfType(SimDisk.PowerCut.class, () -> log.truncateSuffix(11)) != null;
+
+            assertRoomForElections(before.afterPowerCut(SimDisk.Survival.ALL, new Random(1)));
+        }
+    }
+
+    /** Another program takes all space that the start has freed. */
+    private static void assertRoomForElections(final SimDisk found) {
+        try (SegmentedLog log = open(found)) {
+            found.leaveRoom(0);
+            final long lastIndex = log.lastIndex();
+
+            append(log, 128, 2, 0);
+
+            assertThat(read(log)).hasSize((int) lastIndex + 128);
         }
     }
 
