@@ -25,6 +25,7 @@ public final class LogOrigin {
     private final LongSupplier random;
     private final Consumer<Origin> keeper;
 
+    private Runnable beforeOtherLog = () -> {};
     private Origin origin;
     private boolean isCommitted;
     /**
@@ -80,6 +81,14 @@ public final class LogOrigin {
         return number == TermStart.NO_ORIGIN
                 ? Origin.NONE
                 : new Origin(number, EntryFrame.index(buffer, offset), EntryFrame.term(buffer, offset));
+    }
+
+    /**
+     * Sets what runs before the origin of an awaited snapshot is replaced by another one. It must discard that snapshot, because the file does
+     * not name its origin and would pass as one of the other log.
+     */
+    public void beforeOtherLog(final Runnable discardSnapshot) {
+        beforeOtherLog = discardSnapshot;
     }
 
     /** Returns the origin, or {@link Origin#NONE}. */
@@ -210,6 +219,9 @@ public final class LogOrigin {
     }
 
     private void note(final Origin committed) {
+        if (isOtherThanAwaited(committed)) {
+            beforeOtherLog.run();
+        }
         keeper.accept(committed);
         noted = committed;
     }

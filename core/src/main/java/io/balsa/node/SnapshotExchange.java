@@ -137,7 +137,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         }
         // A snapshot that contains only entries which are already committed here would not help.
         final long leastOfUse = Math.min(id.index(), Math.max(leastIndex, raft.commitIndex() + 1));
-        if (verdict == SnapshotVerdict.WANTED && toTransfer(SnapshotRing.Kind.RECEIVE, from, id, leastOfUse, 0)) {
+        if (verdict == SnapshotVerdict.WANTED
+                && toTransfer(SnapshotRing.Kind.RECEIVE, from, id, leastOfUse, store.discardCount())) {
             return;
         }
         if (verdict != SnapshotVerdict.STALE) {

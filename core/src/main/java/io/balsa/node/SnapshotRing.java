@@ -32,7 +32,10 @@ final class SnapshotRing {
 
     /** The kind of a message. */
     enum Kind {
-        /** Requests to receive a snapshot that the node offers, or another one with at least the index in {@code number}. */
+        /**
+         * Requests to receive a snapshot that the node offers, or another one with at least the index in {@code number}. {@code count} is the
+         * store's discard count.
+         */
         RECEIVE,
         /** A node requests {@code count} parts from {@code number} on. */
         PULL,

@@ -182,7 +182,10 @@ final class SnapshotTransfer implements Agent {
             final int offset,
             final int length) {
         switch (kind) {
-            case RECEIVE -> onOffer(from, id, number);
+            case RECEIVE -> {
+                receiver.offeredAt(count);
+                onOffer(from, id, number);
+            }
             case PULL -> {
                 if (!isServed(from, id, (int) number, count)) {
                     final SnapshotFile newest = store.latest();

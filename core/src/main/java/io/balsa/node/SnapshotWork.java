@@ -10,6 +10,7 @@ import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.SnapshotAgent;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.CompositeAgent;
@@ -69,13 +70,10 @@ final class SnapshotWork {
         exchange = new SnapshotExchange(raft, store, in, out, idleStrategy::wake);
         final SnapshotLoader loader = new SnapshotLoader(apply, wakeConsensus);
         final OldSnapshots older = new OldSnapshots(config.nodeId(), store, idleStrategy::wake);
+        final LongSupplier stateIndex = () -> Math.max(recovery.log().baseIndex(), apply.appliedIndex());
+        origin.beforeOtherLog(() -> store.discardAfter(stateIndex.getAsLong()));
         final SnapshotSpace space = new SnapshotSpace(
-                store,
-                writer,
-                clock,
-                config.getInt(NodeSetting.SEGMENT_BYTES),
-                recovery.log()::bytesUntil,
-                () -> Math.max(recovery.log().baseIndex(), apply.appliedIndex()));
+                store, writer, clock, config.getInt(NodeSetting.SEGMENT_BYTES), recovery.log()::bytesUntil, stateIndex);
         if (config.get(NodeSetting.SNAPSHOT_ENTRIES) > 0) {
             recovery.log().limitNewFiles(space::newFileBytes);
         }

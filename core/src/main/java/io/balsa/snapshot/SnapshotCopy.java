@@ -65,7 +65,7 @@ public final class SnapshotCopy {
             return !disk.isDirectory(directory)
                     ? null
                     : disk.list(directory).stream()
-                            .filter(file -> SnapshotStore.nameOf(file).endsWith(SnapshotStore.SNAPSHOT))
+                            .filter(file -> SnapshotNames.nameOf(file).endsWith(SnapshotStore.SNAPSHOT))
                             .max(Comparator.naturalOrder())
                             .orElse(null);
         } catch (final IOException e) {
@@ -119,7 +119,7 @@ public final class SnapshotCopy {
             final int limit = old.maxResponseBytes() == 0 ? SessionOpenPayload.FIRST_LIMIT : old.maxResponseBytes();
             final SnapshotHead head = new SnapshotHead(owner, 1, old.index(), old.term(), membership, old.chunkLength())
                     .with(limit, old.commandVersion());
-            final Path to = directory.resolve(SnapshotStore.name(head.index(), head.term()) + SnapshotStore.SNAPSHOT);
+            final Path to = directory.resolve(SnapshotNames.name(head.index(), head.term()) + SnapshotStore.SNAPSHOT);
             return write(disk, reader, head, to, progress);
         } catch (final IOException e) {
             throw StorageException.of("snapshot directory cannot be created", directory, e);
@@ -133,7 +133,7 @@ public final class SnapshotCopy {
             final Path to,
             final LongConsumer progress) {
         requireFree(disk, to);
-        final Path unfinished = to.resolveSibling(SnapshotStore.nameOf(to) + UNFINISHED);
+        final Path unfinished = to.resolveSibling(SnapshotNames.nameOf(to) + UNFINISHED);
         if (disk.isTaken(unfinished)) {
             // The file is not deleted here. Another process may still be writing it, and would then give its name to
             // the bytes of this copy.

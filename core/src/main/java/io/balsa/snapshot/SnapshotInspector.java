@@ -38,7 +38,7 @@ public final class SnapshotInspector {
             throw StorageException.of("snapshots cannot be listed", directory, e);
         }
         for (final Path file : files) {
-            if (SnapshotStore.nameOf(file).endsWith(SnapshotStore.SNAPSHOT)) {
+            if (SnapshotNames.nameOf(file).endsWith(SnapshotStore.SNAPSHOT)) {
                 final SnapshotReport report = inspectFile(disk, file, owner, progress);
                 if (report.isWhole() || disk.exists(file)) {
                     reports.add(report);
@@ -53,7 +53,7 @@ public final class SnapshotInspector {
         SnapshotFile found = null;
         try (SnapshotReader reader = SnapshotReader.open(disk, file)) {
             found = reader.file();
-            SnapshotStore.requireOurs(found, owner);
+            SnapshotNames.requireOurs(found, owner);
             reader.verify(progress);
             return new SnapshotReport(file, found, null);
         } catch (final StorageException e) {

@@ -100,6 +100,7 @@ public final class SnapshotReceiver implements AutoCloseable {
     private UnsafeBuffer chunk = new UnsafeBuffer(0, 0);
     private int wantedPart;
     private long unforcedLength;
+    private int discardCount;
 
     SnapshotReceiver(final Disk disk, final Path directory, final StorageIdentity owner, final SnapshotStore store) {
         this.disk = disk;
@@ -140,6 +141,14 @@ public final class SnapshotReceiver implements AutoCloseable {
             }
         }
         return longest;
+    }
+
+    /**
+     * Notes the {@link SnapshotStore#discardCount} at the time of the last offer. If the store has discarded snapshots since then, the offer
+     * came from another log, and {@link #onPart} fails at the last part.
+     */
+    public void offeredAt(final int storeDiscardCount) {
+        discardCount = storeDiscardCount;
     }
 
     /** Prepares to receive a snapshot. Has no effect if this snapshot is already being received. */
@@ -254,7 +263,12 @@ public final class SnapshotReceiver implements AutoCloseable {
         final DiskFile whole = opened();
         write(record.bytes());
         whole.force();
-        store.publish(whole.path(), known, shape.fileLength());
+        synchronized (store) {
+            if (store.discardCount() != discardCount) {
+                throw new IOException("the node now follows a log from another start of the cluster");
+            }
+            store.publish(whole.path(), known, shape.fileLength());
+        }
         close();
         for (final Path other : store.filesOf(SnapshotStore.PARTIAL)) {
             disk.delete(other);
@@ -441,7 +455,7 @@ public final class SnapshotReceiver implements AutoCloseable {
         return directory.resolve(String.format(
                 Locale.ROOT,
                 "%s-%016x-%d%s",
-                SnapshotStore.name(snapshot.index(), snapshot.term()),
+                SnapshotNames.name(snapshot.index(), snapshot.term()),
                 snapshot.writer(),
                 snapshot.length(),
                 SnapshotStore.PARTIAL));
@@ -449,7 +463,7 @@ public final class SnapshotReceiver implements AutoCloseable {
 
     /** Returns the id in a file name, or null if {@link #pathOf} did not create the name. */
     private static @Nullable SnapshotId idOf(final Path path) {
-        final Matcher name = PARTIAL_NAME.matcher(SnapshotStore.nameOf(path));
+        final Matcher name = PARTIAL_NAME.matcher(SnapshotNames.nameOf(path));
         return name.matches()
                 ? new SnapshotId(
                         Long.parseLong(name.group(1)),

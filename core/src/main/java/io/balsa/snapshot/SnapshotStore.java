@@ -1,11 +1,15 @@
 package io.balsa.snapshot;
 
+import static io.balsa.snapshot.SnapshotNames.name;
+import static io.balsa.snapshot.SnapshotNames.nameOf;
+import static io.balsa.snapshot.SnapshotNames.requireOurs;
+import static io.balsa.snapshot.SnapshotNames.stem;
+
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
 import io.balsa.disk.DiskFullException;
-import io.balsa.disk.FileNumber;
 import io.balsa.disk.RoomToOverwrite;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
@@ -45,8 +49,6 @@ public final class SnapshotStore {
     private static final String UNFINISHED = ".unfinished";
     private static final String SET_ASIDE = ".damaged";
     static final String PARTIAL = ".partial";
-    /** Number of digits of the largest index. */
-    private static final int DIGITS = 20;
 
     /** Value for {@link #open} if there is no log after the snapshots. A damaged newest snapshot is then an error. */
     public static final long NO_LOG = Long.MAX_VALUE;
@@ -68,6 +70,10 @@ public final class SnapshotStore {
     private volatile List<SnapshotFile> retained = List.of();
     /** Index of the last snapshot that was kept alone, see {@link #keepOnlyNewest}. */
     private volatile long sufficientIndex;
+    /** Index of the newest received snapshot that was withdrawn. The log may continue no older one, so only a newer one replaces it. */
+    private long withdrawnIndex;
+    /** Number of calls of {@link #discardAfter}. */
+    private volatile int discardCount;
 
     private SnapshotStore(
             final Disk disk, final Path directory, final StorageIdentity owner, final SnapshotConfig config)
@@ -162,6 +168,9 @@ public final class SnapshotStore {
      */
     synchronized void withdraw(final SnapshotFile damaged) {
         retained = retained.stream().filter(file -> !file.equals(damaged)).toList();
+        if (!damaged.head().writer().equals(owner) && damaged.head().index() > withdrawnIndex) {
+            withdrawnIndex = damaged.head().index();
+        }
     }
 
     /**
@@ -179,19 +188,6 @@ public final class SnapshotStore {
             }
             withdraw(file);
             return e;
-        }
-    }
-
-    /** Checks that a file belongs to this cluster and has the right name. */
-    static void requireOurs(final SnapshotFile file, final StorageIdentity owner) {
-        final SnapshotHead head = file.head();
-        if (head.writer().clusterId() != owner.clusterId()) {
-            throw new StorageException("snapshot of another cluster: file=" + file.path() + ", expected cluster="
-                    + owner.clusterId() + ", found=" + head.writer() + "; move it to the node that it belongs to");
-        }
-        if (!nameOf(file.path()).equals(name(head.index(), head.term()) + SNAPSHOT)) {
-            throw new StorageException("snapshot has the name of another one: file=" + file.path() + ", found index="
-                    + head.index() + ", term=" + head.term() + "; put back the file that belongs here");
         }
     }
 
@@ -396,6 +392,34 @@ public final class SnapshotStore {
         retain(List.of(newest));
     }
 
+    /**
+     * Durably deletes the snapshots after an index, because they belong to another log. A snapshot that is being received is not published
+     * either, see {@link SnapshotReceiver#offeredAt}.
+     *
+     * @throws StorageException if a file cannot be deleted
+     */
+    public synchronized void discardAfter(final long index) {
+        discardCount++;
+        retained =
+                retained.stream().filter(file -> file.head().index() <= index).toList();
+        sufficientIndex = Math.min(sufficientIndex, newestIndex());
+        try {
+            for (final Path file : filesOf(SNAPSHOT)) {
+                if (SnapshotNames.isAfter(file, index)) {
+                    disk.delete(file);
+                }
+            }
+            disk.syncDirectory(directory);
+        } catch (final IOException e) {
+            throw StorageException.of("snapshots of another log cannot be deleted", directory, e);
+        }
+    }
+
+    /** Returns the number of calls of {@link #discardAfter}. */
+    public int discardCount() {
+        return discardCount;
+    }
+
     boolean isNewer(final long index) {
         return index > newestIndex();
     }
@@ -444,7 +468,9 @@ public final class SnapshotStore {
         final List<SnapshotFile> kept =
                 List.copyOf(files.subList(Math.max(0, files.size() - config.retainedCount()), files.size()));
         retained = kept;
-        for (final Path present : filesOf(SNAPSHOT)) {
+        final List<Path> replaceable = filesOf(SNAPSHOT);
+        replaceable.removeIf(file -> isNewer(withdrawnIndex) && SnapshotNames.hasIndex(file, withdrawnIndex));
+        for (final Path present : replaceable) {
             if (kept.stream().noneMatch(file -> file.path().equals(present))) {
                 // The new name prevents that a backup creates a hard link to the file now and then sees it become
                 // shorter.
@@ -456,9 +482,8 @@ public final class SnapshotStore {
             disk.deleteInPieces(deleted);
         }
         // The node will never need the rest of a snapshot that is not newer.
-        final String firstNewer = name(newestIndex() + 1, 0);
         for (final Path partial : filesOf(PARTIAL)) {
-            if (nameOf(partial).compareTo(firstNewer) < 0) {
+            if (!SnapshotNames.isAfter(partial, newestIndex())) {
                 disk.deleteInPieces(partial);
             }
         }
@@ -470,19 +495,5 @@ public final class SnapshotStore {
         files.removeIf(file -> !nameOf(file).endsWith(suffix));
         files.sort(null);
         return files;
-    }
-
-    /** Returns the name of a file without its suffix. Files sorted by name are also sorted by index. */
-    static String name(final long index, final long term) {
-        return FileNumber.of(index, DIGITS) + "-" + FileNumber.of(term, DIGITS);
-    }
-
-    static String nameOf(final Path file) {
-        return String.valueOf(file.getFileName());
-    }
-
-    private static String stem(final Path file) {
-        final String name = nameOf(file);
-        return name.substring(0, name.length() - SNAPSHOT.length());
     }
 }

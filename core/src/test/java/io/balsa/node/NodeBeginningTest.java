@@ -7,9 +7,13 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Spin;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
@@ -173,6 +177,94 @@ class NodeBeginningTest {
             run(cluster, () -> cluster.machine(5).count() >= 3_000);
 
             assertThat(cluster.machine(5).count()).isEqualTo(3_000);
+        }
+    }
+
+    /**
+     * The snapshot thread of node 3 is slow. It already has all parts of the old log's snapshot when the new log reaches the node, as entries
+     * or as the offer of a snapshot.
+     */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500})
+    void shouldDiscardASnapshotOfTheOldLogThatIsStillBeingWritten(final int newSnapshotEntries) {
+        final AtomicInteger snapshotEntries = new AtomicInteger(500);
+        try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.INVOKER, config -> settings(config)
+                .set(NodeSetting.SEGMENT_BYTES, 64 << 10)
+                .set(NodeSetting.MAX_COMMAND_BYTES, 1 << 10)
+                .set(NodeSetting.SNAPSHOT_ENTRIES, snapshotEntries.get())
+                .set(NodeSetting.SNAPSHOT_FROM_FOLLOWERS, 0)
+                .set(NodeSetting.LOG_TAIL_ENTRIES, 0))) {
+            cluster.stop(3);
+            empty(3);
+            writeAll(cluster, 2_000);
+            cluster.start(3);
+            final File snapshots = directory.resolve("node-3/snapshots").toFile();
+            run(cluster, () -> Objects.requireNonNull(snapshots.list()).length > 0);
+            passWithoutDiskWork(cluster, 3);
+            snapshotEntries.set(newSnapshotEntries);
+            beginLongerLogWithoutNode3(cluster);
+            passWithoutDiskWork(cluster, 3);
+
+            run(cluster, () -> cluster.machine(3).timesApplied(5_499) > 0);
+            pass(cluster);
+            pass(cluster);
+            assertThat(cluster.machine(3).timesApplied(0)).isZero();
+
+            cluster.stop(3);
+            cluster.start(3);
+            assertThat(cluster.machine(3).timesApplied(0)).isZero();
+        }
+    }
+
+    /** Node 3 remembers the term and the length of the old log. The new one exceeds both, so that the node follows it. */
+    private void beginLongerLogWithoutNode3(final LocalCluster cluster) {
+        List.of(1, 2).forEach(cluster::stop);
+        List.of(1, 2).forEach(this::empty);
+        List.of(1, 2).forEach(cluster::start);
+        final String addresses = cluster.clientAddresses();
+        try (NumberClient client = new NumberClient(addresses.substring(0, addresses.lastIndexOf(',')), 3_000)) {
+            Spin.until(() -> cluster.doWorkWithout(3) + client.step(5_500, 64) >= 0 && client.endedCount() == 5_500);
+        }
+        while (cluster.node(1).status().term() <= cluster.node(3).status().term()) {
+            List.of(1, 2).forEach(cluster::stop);
+            List.of(1, 2).forEach(cluster::start);
+            Spin.until(() -> cluster.doWorkWithout(3) >= 0 && cluster.leaderId() != 0);
+        }
+    }
+
+    private static void passWithoutDiskWork(final LocalCluster cluster, final int nodeId) {
+        final NodeParts parts = cluster.node(nodeId).parts();
+        for (int i = 0; i < CYCLES_TO_SEE; i++) {
+            cluster.doWorkWithout(nodeId);
+            parts.consensusAgent().doWork();
+            parts.syncAgent().doWork();
+        }
+    }
+
+    /** The log gets its origin with the upgrade. After the loss of all data, another client gets the same session id. */
+    @Test
+    void shouldEndASessionFromBeforeAnUpgradeWhenAllNodesAreEmptied() {
+        version = ProtocolVersions.FOLLOWER_READS;
+        try (LocalCluster cluster = new LocalCluster(directory, 1, ThreadingMode.INVOKER, config -> settings(config)
+                        .set(NodeSetting.PEER_VERSION, version));
+                NumberClient old = new NumberClient(cluster.clientAddresses(), MORE)) {
+            write(cluster, old, MORE + 1);
+            cluster.stop(1);
+            version = ProtocolVersions.NONE;
+            cluster.start(1);
+            write(cluster, old, MORE + 2);
+            cluster.stop(1);
+            empty(1);
+            cluster.start(1);
+            try (NumberClient other = new NumberClient(cluster.clientAddresses())) {
+                write(cluster, other, FEW);
+                run(cluster, () -> old.step(0, 0) >= 0 && !old.isConnected());
+                run(cluster, () -> old.step(0, 0) >= 0 && old.isConnected());
+
+                write(cluster, old, MORE + 3);
+
+                assertThat(cluster.machine(1).timesApplied(MORE + 2)).isEqualTo(1);
+            }
         }
     }
 

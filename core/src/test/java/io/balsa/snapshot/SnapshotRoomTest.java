@@ -17,7 +17,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.disk.CopyingDisk;
 import io.balsa.disk.DiskFullException;
 import io.balsa.disk.SimDisk;
+import io.balsa.disk.StorageException;
 import java.io.IOException;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -112,5 +114,39 @@ class SnapshotRoomTest {
         left.incrementAndGet();
         receive(store, file.id(), parts, parts.length);
         assertThat(isWhole(store, LENGTH)).isTrue();
+    }
+
+    /** The log continues only the received snapshot, so the node could not start again with the older one. */
+    @Test
+    void shouldKeepAReceivedSnapshotThatCouldNotBeReadOnce() throws IOException {
+        final SnapshotStore leader = open(SnapshotFixture.emptyDisk());
+        final SnapshotFile sent = write(leader, 9, state(9, LENGTH));
+        final byte[][] parts = partsOf(leader, sent);
+        left.set(Long.MAX_VALUE);
+        write(store, 5, state(5, LENGTH));
+        receive(store, sent.id(), parts, parts.length);
+        disk.failReadAfter(2);
+        assertThatThrownBy(store::keepOnlyNewest).isInstanceOf(StorageException.class);
+        disk.heal();
+
+        store.keepOnlyNewest();
+
+        assertThat(open(disk, OTHER).newestIndex()).isEqualTo(9);
+    }
+
+    /** The snapshot of the other log was received, but there was no room to install it. */
+    @Test
+    void shouldNeedTheLogAgainWhenTheSnapshotThatWasKeptAloneIsDiscarded() throws IOException {
+        left.set(Long.MAX_VALUE);
+        write(store, 9, state(9, LENGTH));
+        store.keepOnlyNewest();
+
+        store.discardAfter(8);
+
+        assertThat(store.latest()).isNull();
+        assertThat(store.neededAfter()).isZero();
+        assertThat(disk.afterPowerCut(SimDisk.Survival.FORCED_ONLY, new Random(1))
+                        .list(DIRECTORY))
+                .isEmpty();
     }
 }

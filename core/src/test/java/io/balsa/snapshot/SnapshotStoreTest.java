@@ -459,7 +459,7 @@ class SnapshotStoreTest {
     }
 
     private static String name(final int index) {
-        return SnapshotStore.name(index, TERM) + ".snapshot";
+        return SnapshotNames.name(index, TERM) + ".snapshot";
     }
 
     private static void put(final SimDisk target, final Path path, final byte[] bytes) throws IOException {

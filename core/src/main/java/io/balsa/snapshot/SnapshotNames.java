@@ -1,0 +1,55 @@
+package io.balsa.snapshot;
+
+import static io.balsa.snapshot.SnapshotStore.SNAPSHOT;
+
+import io.balsa.disk.FileNumber;
+import io.balsa.disk.StorageException;
+import io.balsa.disk.StorageIdentity;
+import java.nio.file.Path;
+
+/**
+ * The names of the files in a {@link SnapshotStore}.
+ *
+ * <p>Threading: stateless.
+ */
+final class SnapshotNames {
+    /** Number of digits of the largest index. */
+    private static final int DIGITS = 20;
+
+    private SnapshotNames() {}
+
+    /** Returns the name of a file without its suffix. Files sorted by name are also sorted by index. */
+    static String name(final long index, final long term) {
+        return FileNumber.of(index, DIGITS) + "-" + FileNumber.of(term, DIGITS);
+    }
+
+    static String nameOf(final Path file) {
+        return String.valueOf(file.getFileName());
+    }
+
+    static boolean hasIndex(final Path file, final long index) {
+        return nameOf(file).startsWith(FileNumber.of(index, DIGITS));
+    }
+
+    static boolean isAfter(final Path file, final long index) {
+        return nameOf(file).compareTo(name(index + 1, 0)) >= 0;
+    }
+
+    static String stem(final Path file) {
+        final String name = nameOf(file);
+        return name.substring(0, name.length() - SNAPSHOT.length());
+    }
+
+    /** Checks that a file belongs to this cluster and has the right name. */
+    static void requireOurs(final SnapshotFile file, final StorageIdentity owner) {
+        final SnapshotHead head = file.head();
+        if (head.writer().clusterId() != owner.clusterId()) {
+            throw new StorageException("snapshot of another cluster: file=" + file.path() + ", expected cluster="
+                    + owner.clusterId() + ", found=" + head.writer() + "; move it to the node that it belongs to");
+        }
+        if (!nameOf(file.path()).equals(name(head.index(), head.term()) + SNAPSHOT)) {
+            throw new StorageException("snapshot has the name of another one: file=" + file.path() + ", found index="
+                    + head.index() + ", term=" + head.term() + "; put back the file that belongs here");
+        }
+    }
+}
