@@ -102,6 +102,8 @@
  *   <li>A log has no origin, for example after the upgrade of an old cluster. The next leader that supports origins adds one. If the first
  *       entries are already deleted, or disks are full, this happens only when all members are connected, run such a release and have disk
  *       space.
+ *   <li>A client learns the origin only when it connects to a leader. If the log had none at each of those times, the client keeps its
+ *       session after all nodes were emptied.
  *   <li>A node does not know yet that the first entry of its log is committed. Another log may replace it, as Raft replaces any entry that
  *       is not known to be committed.
  * </ul>
