@@ -144,7 +144,9 @@ class NodeMonitoringTest {
                 "dist/src/monitoring/alerts.yml",
                 "dist/src/monitoring/alerts-test.yml",
                 "dist/src/monitoring/dashboard.json",
-                "docs/operating.md"
+                "docs/backups.md",
+                "docs/failures.md",
+                "docs/monitoring.md"
             })
     void shouldHaveEachMetricThatAFileNames(final String file) throws IOException {
         final Set<String> names = new HashSet<>();

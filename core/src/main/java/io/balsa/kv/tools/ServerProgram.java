@@ -243,7 +243,7 @@ public final class ServerProgram implements Callable<Integer> {
                 "  sync.policy=EVERY_BATCH           sync each batch before acknowledging it; or NEVER",
                 "  threading.mode=SHARED             threads of the node; or SHARED_INLINE_SYNC",
                 "  tls.mode=OFF                      encrypt connections: OFF, OPTIONAL or REQUIRED",
-                "  tls.certificate, tls.key, tls.authorities=FILE    PEM files, see docs/operating.md",
+                "  tls.certificate, tls.key, tls.authorities=FILE    PEM files, see docs/security.md",
                 "  etcd.port=PORT                    also serve clients of etcd, see docs/etcd.md"));
         for (final NodeSetting setting : NodeSetting.values()) {
             lines.add(String.format("  %-33s %s", setting.key() + "=" + setting.defaultValue(), setting.meaning()));
