@@ -269,7 +269,20 @@ public final class NodeConfig {
             throw new IllegalArgumentException("heartbeat.ticks must be below election.ticks: heartbeat.ticks="
                     + get(NodeSetting.HEARTBEAT_TICKS) + ", election.ticks=" + get(NodeSetting.ELECTION_TICKS));
         }
+        if (archiveDirectory != null) {
+            checkArchive(archiveDirectory);
+        }
         BufferSizes.complete(numbers);
+    }
+
+    /** An operator who empties the data directory must not lose the archive with it. */
+    private void checkArchive(final Path directory) {
+        final Path archive = directory.toAbsolutePath().normalize();
+        final Path data = dataDirectory.toAbsolutePath().normalize();
+        if (archive.startsWith(data) || data.startsWith(archive.resolve("node-" + nodeId))) {
+            throw new IllegalArgumentException("the archive and the data would share a directory: archive.dir="
+                    + directory + ", data.dir=" + dataDirectory + "; put the archive elsewhere, best on another disk");
+        }
     }
 
     private static <T> T required(final String key, final @Nullable T value) {

@@ -43,6 +43,26 @@ class NodeConfigTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"data,data", "data,./data/copy", "data,other/../data", "copy/node-1,copy", "copy/node-1/data,copy"})
+    void shouldRejectAnArchiveThatOverlapsTheData(final String data, final String archive) {
+        final Properties properties = identity();
+        properties.setProperty("data.dir", data);
+        properties.setProperty("archive.dir", archive);
+
+        assertThatThrownBy(() -> NodeConfig.fromProperties(properties))
+                .hasMessageStartingWith("the archive and the data would share a directory: archive.dir=");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"data", "data/10", "data/1/../copy"})
+    void shouldAcceptAnArchiveBesideTheData(final String archive) {
+        final Properties properties = identity();
+        properties.setProperty("archive.dir", archive);
+
+        assertThat(NodeConfig.fromProperties(properties).archiveDirectory()).isEqualTo(Path.of(archive));
+    }
+
+    @ParameterizedTest
     @EnumSource(NodeSetting.class)
     void shouldAcceptTheDefaultWhenASettingIsChecked(final NodeSetting setting) {
         assertThat(setting.check(setting.defaultValue())).isEqualTo(setting.defaultValue());

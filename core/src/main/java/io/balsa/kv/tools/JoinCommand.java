@@ -274,7 +274,8 @@ final class JoinCommand implements Callable<Integer> {
         trial.setProperty("advertise", address);
         trial.setProperty("node.id", Integer.toString(nodeId == 0 ? 1 : nodeId));
         trial.setProperty("first.members", "1");
-        trial.setProperty("data.dir", "data");
+        final Path nodeFolder = ClusterProcesses.nodeFolder(folder.get(), nodeId);
+        trial.setProperty("data.dir", NodeConfig.settingOf(NodeProcess.dataDirectory(nodeFolder)));
         return ServerProgram.configOf(trial);
     }
 
