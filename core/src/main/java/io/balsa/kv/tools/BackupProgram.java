@@ -184,7 +184,8 @@ public final class BackupProgram {
                 confirm();
             }
             final SnapshotFile created = state.write(file);
-            final ObjectNode json = Json.of(created);
+            // The replay does not follow the members, and a restore does not need them.
+            final ObjectNode json = Json.of(created).without("members");
             losses.put(json.putObject("mayBeLost"));
             out.println(asJson ? Json.line(json) : "backup: " + description(created));
         }
@@ -301,7 +302,11 @@ public final class BackupProgram {
     }
 
     private void print(final String outcome, final SnapshotFile file) {
-        out.println(asJson ? Json.line(Json.of(file)) : outcome + ": " + description(file));
+        out.println(
+                asJson
+                        ? Json.line(Json.of(file))
+                        : outcome + ": " + description(file) + ", "
+                                + file.head().membership());
     }
 
     private ReadingProgress progress() {
@@ -312,7 +317,7 @@ public final class BackupProgram {
         final SnapshotHead head = file.head();
         return "file=" + file.path() + ", index=" + head.index() + ", term=" + head.term() + ", bytes=" + file.length()
                 + ", cluster=" + head.writer().clusterId() + ", written by node "
-                + head.writer().nodeId() + ", " + head.membership();
+                + head.writer().nodeId();
     }
 
     private Path requirePlace(final Path to) {

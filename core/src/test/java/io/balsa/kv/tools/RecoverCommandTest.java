@@ -73,6 +73,7 @@ class RecoverCommandTest {
         run("recover --yes " + data(1) + " " + data(3) + " --to " + folder.resolve("all"));
 
         assertThat(errors.toString()).contains("node 1: last index=", "node 3: last index=");
+        assertThat(output.toString(UTF_8)).contains("backup: file=").doesNotContain("voters=(1)", "voters=(3)");
         assertThat(contentOf(old)).as("nothing was changed").isEqualTo(before);
         assertThat(valueIn("all")).isEqualTo(SECOND);
     }
