@@ -2,6 +2,7 @@ package io.balsa.kv.tools;
 
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClusterChange;
+import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.ClusterOperation;
@@ -53,9 +54,28 @@ final class ClusterMembers {
         survey.nodes().forEach(node -> table.add(node.nodeId(), node.address(), 0, node.report()));
     }
 
-    /** Transfers leadership to a node. */
+    /**
+     * Transfers leadership to a node. The leader accepts no writes during an attempt, so none is made for a node that is down.
+     *
+     * @throws ClusterException when the node does not answer
+     */
     void lead(final int nodeId) {
-        change(ClusterOperation.LEAD, nodeId, "leads");
+        final ClusterSurvey survey = survey();
+        final String silent = survey.silentAddressOf(nodeId);
+        // Only the members may be able to reach an address that the operator has not given.
+        if (silent != null && List.of(addresses.split(",", -1)).contains(silent)) {
+            throw new ClusterException(down(nodeId, silent));
+        }
+        try {
+            change(ClusterOperation.LEAD, nodeId, "leads");
+        } catch (final IndeterminateOutcomeException e) {
+            throw silent == null ? e : new ClusterException(down(nodeId, silent), e);
+        }
+    }
+
+    private static String down(final int nodeId, final String address) {
+        return "the node is down, or does not answer: node=" + nodeId + ", address=" + address
+                + "; start it, or choose another voter";
     }
 
     /** Requires or lifts the rule that commits need two zones. */
@@ -64,9 +84,13 @@ final class ClusterMembers {
                 + ClusterChange.twoZones(administrator(), isNeeded));
     }
 
-    /** Removes a node from the members. */
+    /** Removes a node from the members. An unknown id is no error: the command may be repeated, and a learner may have no address. */
     void remove(final int nodeId) {
-        change(ClusterOperation.REMOVE, nodeId, "is not a member any more");
+        final boolean isKnown = survey().nodes().stream().anyMatch(node -> node.nodeId() == nodeId);
+        change(
+                ClusterOperation.REMOVE,
+                nodeId,
+                isKnown ? "is not a member any more" : "is not a member, and no address was known for it");
     }
 
     /**

@@ -77,6 +77,12 @@ final class ClusterSurvey {
         return otherMembers.get(nodeId);
     }
 
+    /** Returns the address of a member that does not answer, null for any other node. */
+    @Nullable
+    String silentAddressOf(final int nodeId) {
+        return reports().stream().anyMatch(report -> report.nodeId() == nodeId) ? null : addressOfOther(nodeId);
+    }
+
     /** Returns the highest known id of all nodes, 0 for none. */
     int highestId() {
         return nodes.stream().mapToInt(Node::nodeId).max().orElse(0);
