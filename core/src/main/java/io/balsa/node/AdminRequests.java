@@ -65,6 +65,11 @@ final class AdminRequests {
         return done;
     }
 
+    /** See {@link MembershipRequests#leavesQuorum}. Only the consensus duty cycle may call this. */
+    boolean leavesQuorum(final MembershipChange wanted) {
+        return memberships.leavesQuorum(wanted);
+    }
+
     /**
      * Requests a learner for a node that does not run yet, see {@link Newcomers}.
      *

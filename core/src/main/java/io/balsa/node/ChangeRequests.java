@@ -135,15 +135,19 @@ final class ChangeRequests {
 
     /**
      * Removes a node. A leader first transfers its leadership, and the next leader removes it. So the cluster is not without a leader for
-     * an election timeout.
+     * an election timeout. A leader that must refuse its removal stays leader.
      */
     private CompletableFuture<?> remove(final int targetId) {
-        if (targetId == nodeId && raft.isLeader() && GracefulStop.hasSuccessor(raft)) {
+        final MembershipChange removal = MembershipChange.of(Operation.REMOVE, targetId);
+        if (targetId == nodeId
+                && raft.isLeader()
+                && GracefulStop.hasSuccessor(raft)
+                && adminRequests.leavesQuorum(removal)) {
             GracefulStop.handOver(raft);
             return CompletableFuture.failedFuture(
                     ChangeException.refused("removal of the leader", nodeId, Refusal.TRANSFERRING, nodeId));
         }
-        return change(Operation.REMOVE, targetId);
+        return adminRequests.changeMembership(removal);
     }
 
     private CompletableFuture<?> change(final Operation operation, final int targetId) {

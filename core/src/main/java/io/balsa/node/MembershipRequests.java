@@ -130,6 +130,11 @@ final class MembershipRequests {
         zoneRule.suspendForFirstCommit();
     }
 
+    /** Returns whether the voters after a change would have a connected majority, and the zones that they need. */
+    boolean leavesQuorum(final MembershipChange wanted) {
+        return neededId(wanted, isConnected) == 0 && zoneRule.allows(wanted);
+    }
+
     /** Returns the id of a node that would stop immediately after it joins, 0 for none. */
     private int tooOldId(final MembershipChange wanted) {
         for (int i = 0; i < wanted.operationCount(); i++) {

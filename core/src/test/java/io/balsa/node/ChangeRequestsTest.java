@@ -2,11 +2,13 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.ClusterChange;
 import io.balsa.codec.sbe.client.ClusterOperation;
+import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +47,19 @@ class ChangeRequestsTest {
 
         assertThat(change(ClusterOperation.REMOVE, 4)).isEqualTo("voters=(1 2 3)");
         assertThat(change(ClusterOperation.REMOVE, 4)).isEqualTo("voters=(1 2 3)");
+    }
+
+    @Test
+    void shouldKeepTheLeaderWhenItsRemovalIsRefused() {
+        cluster.stop(3);
+
+        // A node that refuses its own removal is still the leader. An election may come between the two calls.
+        Spin.until(() -> {
+            final int leaderId = cluster.leaderId();
+            return leaderId != 0
+                    && String.valueOf(catchThrowable(() -> change(ClusterOperation.REMOVE, leaderId)))
+                            .contains("refused: nodeId=" + leaderId + ", reason=NOT_CONNECTED, neededId=3");
+        });
     }
 
     @Test
