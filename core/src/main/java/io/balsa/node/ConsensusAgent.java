@@ -3,19 +3,16 @@ package io.balsa.node;
 import io.balsa.consensus.Raft;
 import io.balsa.network.Transport;
 import io.balsa.statemachine.ApplyAgent;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the duty cycle of a node. {@link #cycle} shows the order of the steps.
  *
- * <p>A cycle reads all inputs, drains the core once, and sends all outputs. So requests form batches under load, without any timer. After a
- * cycle without work, the next one waits in the selector for an input, for work of another thread, or for the next tick. So an idle node
- * does not use a core, and messages do not wait. If there are free cores, {@link NodeSetting#IDLE_SPIN_US} lets the thread check for work
- * for some time before it waits.
+ * <p>A cycle reads all inputs, drains the core once, and sends all outputs. So requests form batches under load, without any timer.
+ * {@link CyclePace} decides when a cycle begins.
  *
  * <p>Threading: one thread. Errors: any exception is final, and the agent ends with an {@link AgentTerminationException}.
  */
@@ -26,9 +23,7 @@ final class ConsensusAgent implements Agent {
      */
     private static final int LIMITS_PER_CYCLE = 8;
 
-    private final int nodeId;
-    private final NanoClock clock;
-    private final Arrivals arrivals;
+    private final CyclePace pace;
     private final Transport transport;
     private final ClientTraffic clients;
     private final AdminRequests adminRequests;
@@ -42,20 +37,14 @@ final class ConsensusAgent implements Agent {
     private final StageRecorder stageTimes;
     private final NodeStatus status;
     private final LeadershipNotice leadership;
-    private final TickSource ticks;
-    private final boolean waitsWhenIdle;
-    private final long spinNs;
+    private final BooleanSupplier isPending;
     private final long heartbeatTicks;
 
     private volatile @Nullable Throwable stopReason;
-    private boolean idle;
-    private long idleSinceNs;
-    private long cycleStartNs;
 
     ConsensusAgent(
             final NodeConfig config,
-            final NanoClock clock,
-            final Arrivals arrivals,
+            final CyclePace pace,
             final Transport transport,
             final ClientTraffic clients,
             final AdminRequests adminRequests,
@@ -68,9 +57,7 @@ final class ConsensusAgent implements Agent {
             final PeerExchange peers,
             final StageRecorder stageTimes,
             final NodeStatus status) {
-        nodeId = config.nodeId();
-        this.clock = clock;
-        this.arrivals = arrivals;
+        this.pace = pace;
         this.transport = transport;
         this.clients = clients;
         this.adminRequests = adminRequests;
@@ -86,11 +73,9 @@ final class ConsensusAgent implements Agent {
         leadership = new LeadershipNotice(config, raft, apply, transport);
         // If cycles were longer than a tick, heartbeats would be late, and a leader would notice too late that its
         // lease has ended.
-        apply.limitTime(clock, LeadershipNotice.tickNs(config) / LIMITS_PER_CYCLE);
-        ticks = new TickSource(LeadershipNotice.tickNs(config), clock.nanoTime());
-        waitsWhenIdle = config.threadingMode() != ThreadingMode.INVOKER;
+        apply.limitTime(pace.clock(), LeadershipNotice.tickNs(config) / LIMITS_PER_CYCLE);
+        isPending = () -> disk.isPending() || clients.isPending() || snapshots.isPending() || adminRequests.isPending();
         heartbeatTicks = config.get(NodeSetting.HEARTBEAT_TICKS);
-        spinNs = TimeUnit.MICROSECONDS.toNanos(config.get(NodeSetting.IDLE_SPIN_US));
     }
 
     @Override
@@ -117,7 +102,7 @@ final class ConsensusAgent implements Agent {
         }
         try {
             final int workCount = cycle();
-            noteIdle(workCount == 0);
+            pace.endCycle(workCount);
             return workCount;
         } catch (final RuntimeException | Error e) {
             throw new AgentTerminationException(e);
@@ -142,28 +127,12 @@ final class ConsensusAgent implements Agent {
 
     /** Returns the time until the next tick in nanoseconds, at least 0. Until then, there is no work without new inputs. */
     long untilNextTickNs() {
-        return ticks.untilNextNs(clock.nanoTime());
-    }
-
-    private void noteIdle(final boolean nothingDone) {
-        if (nothingDone && !idle && spinNs > 0) {
-            idleSinceNs = clock.nanoTime();
-        }
-        idle = nothingDone;
-    }
-
-    /** Reports a long cycle. While it lasted, the node answered no member and no client. */
-    private void noteStall(final long nowNs) {
-        if (!idle && nowNs - cycleStartNs >= FlightEvents.STALL_NS && cycleStartNs != 0) {
-            FlightEvents.stalled(nodeId, "cycle", nowNs - cycleStartNs);
-        }
-        cycleStartNs = nowNs;
+        return pace.untilNextTickNs();
     }
 
     private int cycle() {
-        int work = takeInArrivals() + clients.receive();
-        final long nowNs = clock.nanoTime();
-        noteStall(nowNs);
+        int work = pace.takeInArrivals(isPending) + clients.receive();
+        final long nowNs = pace.beginCycle();
         work += transport.doWork(nowNs);
         work += takeInRequests(nowNs);
         work += adminRequests.doWork();
@@ -188,35 +157,15 @@ final class ConsensusAgent implements Agent {
         return work;
     }
 
-    /** Reads the inputs. If the last cycle had no work and no other thread has new work, waits for inputs first. */
-    private int takeInArrivals() {
-        if (!idle || !waitsWhenIdle || spins()) {
-            return arrivals.poll();
-        }
-        arrivals.prepareToWait();
-        if (disk.isPending() || clients.isPending() || snapshots.isPending() || adminRequests.isPending()) {
-            arrivals.cancelWait();
-            return arrivals.poll();
-        }
-        return arrivals.await(untilNextTickNs());
-    }
-
     private int takeInRequests(final long nowNs) {
         final long lastIndex = raft.lastIndex();
-        final int taken = clients.submit(nowNs, idle);
+        final int taken = clients.submit(nowNs, pace.wasIdle());
         stageTimes.begin(lastIndex + 1, raft.lastIndex(), nowNs);
         return taken;
     }
 
-    /**
-     * Returns whether the thread should still check for work instead of waiting. After a wait without result, it waits again and does not
-     * spin.
-     */
-    private boolean spins() {
-        return spinNs > 0 && clock.nanoTime() - idleSinceNs < spinNs;
-    }
-
     private int takeInTime(final long nowNs) {
+        final TickSource ticks = pace.ticks();
         if (!ticks.take(nowNs)) {
             return 0;
         }

@@ -259,8 +259,7 @@ final class NodeParts implements AutoCloseable {
             final CommandVersions versions) {
         return new ConsensusAgent(
                 config,
-                environment.clock(),
-                arrivals,
+                new CyclePace(config, environment.clock(), arrivals),
                 transport,
                 traffic,
                 adminRequests,

@@ -1,0 +1,93 @@
+package io.balsa.node;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Decides when the next duty cycle begins, and whether a tick is due in it.
+ *
+ * <p>After a cycle without work, the next one waits in the selector for an input, for work of another thread, or for the next tick. So an
+ * idle node does not use a core, and messages do not wait. If there are free cores, {@link NodeSetting#IDLE_SPIN_US} lets the thread check for
+ * work for some time before it waits.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class CyclePace {
+    private final int nodeId;
+    private final NanoClock clock;
+    private final Arrivals arrivals;
+    private final TickSource ticks;
+    private final boolean waitsWhenIdle;
+    private final long spinNs;
+
+    private boolean wasIdle;
+    private long idleSinceNs;
+    private long cycleStartNs;
+
+    CyclePace(final NodeConfig config, final NanoClock clock, final Arrivals arrivals) {
+        nodeId = config.nodeId();
+        this.clock = clock;
+        this.arrivals = arrivals;
+        ticks = new TickSource(LeadershipNotice.tickNs(config), clock.nanoTime());
+        waitsWhenIdle = config.threadingMode() != ThreadingMode.INVOKER;
+        spinNs = TimeUnit.MICROSECONDS.toNanos(config.get(NodeSetting.IDLE_SPIN_US));
+    }
+
+    NanoClock clock() {
+        return clock;
+    }
+
+    TickSource ticks() {
+        return ticks;
+    }
+
+    /** Returns whether the last cycle had no work. */
+    boolean wasIdle() {
+        return wasIdle;
+    }
+
+    /**
+     * Reads the inputs. If the last cycle had no work, waits for inputs first.
+     *
+     * @param isPending whether another thread has new work for the cycle, so that it must not wait
+     */
+    int takeInArrivals(final BooleanSupplier isPending) {
+        if (!wasIdle || !waitsWhenIdle || spins()) {
+            return arrivals.poll();
+        }
+        arrivals.prepareToWait();
+        if (isPending.getAsBoolean()) {
+            arrivals.cancelWait();
+            return arrivals.poll();
+        }
+        return arrivals.await(untilNextTickNs());
+    }
+
+    /** Returns the time of this cycle. Reports the last cycle if it was long, because the node answered no member and no client meanwhile. */
+    long beginCycle() {
+        final long nowNs = clock.nanoTime();
+        if (!wasIdle && nowNs - cycleStartNs >= FlightEvents.STALL_NS && cycleStartNs != 0) {
+            FlightEvents.stalled(nodeId, "cycle", nowNs - cycleStartNs);
+        }
+        cycleStartNs = nowNs;
+        return nowNs;
+    }
+
+    void endCycle(final int workCount) {
+        if (workCount == 0 && !wasIdle && spinNs > 0) {
+            idleSinceNs = clock.nanoTime();
+        }
+        wasIdle = workCount == 0;
+    }
+
+    /** Returns the time until the next tick in nanoseconds, at least 0. */
+    long untilNextTickNs() {
+        return ticks.untilNextNs(clock.nanoTime());
+    }
+
+    /** After a wait without result, the thread waits again and does not spin. */
+    private boolean spins() {
+        return spinNs > 0 && clock.nanoTime() - idleSinceNs < spinNs;
+    }
+}
