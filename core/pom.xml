@@ -243,14 +243,17 @@
             <include>io/balsa/monitoring/Metric.java</include>
             <include>io/balsa/monitoring/MonitoringPort.java</include>
             <include>io/balsa/monitoring/TimeDistribution.java</include>
+            <include>io/balsa/node/ArchiveBackup.java</include>
             <include>io/balsa/node/ChangeException.java</include>
             <include>io/balsa/node/CommandStage.java</include>
             <include>io/balsa/node/FatalErrorPolicy.java</include>
             <include>io/balsa/node/LeadershipListener.java</include>
             <include>io/balsa/node/Member.java</include>
             <include>io/balsa/node/NodeConfig.java</include>
+            <include>io/balsa/node/NodeRestore.java</include>
             <include>io/balsa/node/NodeSetting.java</include>
             <include>io/balsa/node/NodeStatus.java</include>
+            <include>io/balsa/node/OfflineBackup.java</include>
             <include>io/balsa/node/RaftNode.java</include>
             <include>io/balsa/node/ThreadingMode.java</include>
             <include>io/balsa/snapshot/SnapshotSink.java</include>
@@ -271,6 +274,18 @@
             <include>io/balsa/tls/TlsConfig.java</include>
             <include>io/balsa/tls/TlsMode.java</include>
             <include>io/balsa/typed/*.java</include>
+            <include>io/balsa/consensus/InvariantViolation.java</include>
+            <include>io/balsa/consensus/Raft.java</include>
+            <include>io/balsa/consensus/RaftConfig.java</include>
+            <include>io/balsa/consensus/RaftInput.java</include>
+            <include>io/balsa/consensus/RaftOutput.java</include>
+            <include>io/balsa/consensus/RaftStatus.java</include>
+            <include>io/balsa/consensus/RecoveredState.java</include>
+            <include>io/balsa/consensus/Refusal.java</include>
+            <include>io/balsa/consensus/Role.java</include>
+            <include>io/balsa/consensus/SnapshotVerdict.java</include>
+            <include>io/balsa/consensus/Taken.java</include>
+            <include>io/balsa/consensus/TermTable.java</include>
             <include>io/balsa/consensus/membership/Membership*.java</include>
           </sourceFileIncludes>
         </configuration>

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.agrona.collections.MutableReference;
 
 /**
- * Restores the state of a moment from an {@linkplain io.balsa.archive archive}, which is not changed. Nodes may be writing to it.
+ * Restores the state of a moment from an archive of the log, which is not changed. Nodes may be writing to it.
  *
  * <pre>{@code
  * ArchiveBackup archive = ArchiveBackup.of(new FileDisk(), Path.of("/mnt/backup/balsa"), bytes -> {});
