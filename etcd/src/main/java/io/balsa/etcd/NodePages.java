@@ -3,11 +3,20 @@ package io.balsa.etcd;
 import io.balsa.monitoring.MetricsText;
 import io.balsa.node.RaftNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The pages that describe a node: {@code /health}, {@code /version} and {@code /metrics}. */
 final class NodePages {
+    private static final Path PROCESS_STATUS = Path.of("/proc/self/status");
+    private static final Pattern RESIDENT_KIB = Pattern.compile("VmRSS:\\s*(\\d+) kB");
+
     private NodePages() {}
 
     /** Returns the pages by their paths. */
@@ -22,7 +31,22 @@ final class NodePages {
                 () -> new HttpPage(
                         HttpResponseStatus.OK,
                         MetricsText.MEDIA_TYPE,
-                        HttpPage.utf8(MetricsText.of(node.config().nodeId(), node.metrics()))));
+                        HttpPage.utf8(
+                                residentMemory() + MetricsText.of(node.config().nodeId(), node.metrics()))));
+    }
+
+    /** Returns the metric that {@code etcdctl check datascale} needs, or an empty text on systems other than Linux. */
+    private static String residentMemory() {
+        try {
+            final Matcher found = RESIDENT_KIB.matcher(Files.readString(PROCESS_STATUS, StandardCharsets.ISO_8859_1));
+            return found.find()
+                    ? "# HELP process_resident_memory_bytes Memory of the process that is in RAM.\n"
+                            + "# TYPE process_resident_memory_bytes gauge\nprocess_resident_memory_bytes "
+                            + Long.parseLong(found.group(1)) * 1024 + "\n"
+                    : "";
+        } catch (final IOException e) {
+            return "";
+        }
     }
 
     private static HttpPage health(final RaftNode node) {

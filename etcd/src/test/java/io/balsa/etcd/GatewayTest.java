@@ -28,6 +28,8 @@ import java.util.Iterator;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class GatewayTest {
@@ -218,6 +220,17 @@ final class GatewayTest {
             assertThat(post(first, "kv/put", put)).startsWith("200 ");
         } finally {
             CloseHelper.closeAll(nodes);
+        }
+    }
+
+    /** {@code etcdctl check datascale} needs this metric, without labels. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldReportTheResidentMemory() throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder)) {
+            assertThat(send(HttpRequest.newBuilder(uri(node, "/metrics")).build()))
+                    .containsPattern("\nprocess_resident_memory_bytes \\d{7,}\n")
+                    .contains("\nbalsa_");
         }
     }
 
