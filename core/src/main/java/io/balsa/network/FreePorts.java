@@ -2,13 +2,16 @@ package io.balsa.network;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Finds free TCP ports on this machine. Another process may take such a port before the caller uses it. */
 public final class FreePorts {
     private static final int MAX_PORT = 65_535;
+    private static final int CONNECT_TIMEOUT_MS = 5_000;
 
     private FreePorts() {}
 
@@ -41,6 +44,20 @@ public final class FreePorts {
     public static void check(final String host, final int port) throws IOException {
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(host, port));
+        }
+    }
+
+    /**
+     * Checks that a process that listens on a free port could be reached from here at another address.
+     *
+     * @throws IOException if the port is not free, or the other address accepts no connection
+     */
+    public static void checkReachable(final String host, final int port, final String otherHost, final int otherPort)
+            throws IOException {
+        try (ServerSocket listener = new ServerSocket();
+                Socket socket = new Socket(Proxy.NO_PROXY)) {
+            listener.bind(new InetSocketAddress(host, port));
+            socket.connect(new InetSocketAddress(otherHost, otherPort), CONNECT_TIMEOUT_MS);
         }
     }
 

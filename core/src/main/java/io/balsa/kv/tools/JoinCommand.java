@@ -176,6 +176,9 @@ final class JoinCommand implements Callable<Integer> {
                     Stream.concat(Stream.of(seed.address().strip()), seed.otherMembers().stream())
                             .toList());
         }
+        if (!node.listening().equals(node.self())) {
+            requireReachable(node.self(), node.listening());
+        }
         settings.putAll(new ClusterMembers(seeds, seed.clusterId(), user, out).join(nodeId));
         try {
             return JoinedNode.create(
@@ -310,6 +313,18 @@ final class JoinCommand implements Callable<Integer> {
             throw new ClusterException(
                     "the new node could not listen: address=" + node.listening().address() + ", cause=" + e.getMessage()
                             + "; use free ports and an address of this machine, or add --set bind=0.0.0.0",
+                    e);
+        }
+    }
+
+    /** This command waits for the node at its advertised address, so that address must lead to the bound one. */
+    private static void requireReachable(final Member advertised, final Member bound) {
+        try {
+            FreePorts.checkReachable(bound.host(), bound.clientPort(), advertised.host(), advertised.clientPort());
+        } catch (final IOException e) {
+            throw new ClusterException(
+                    "the new node could not be reached: advertise=" + advertised.address() + ", bind=" + bound.address()
+                            + ", cause=" + e + "; name an address that leads to this machine, also from here",
                     e);
         }
     }

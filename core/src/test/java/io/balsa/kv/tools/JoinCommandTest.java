@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.kv.InProcessNodes;
 import io.balsa.node.Member;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -68,6 +69,32 @@ class JoinCommandTest {
                 .hasMessageStartingWith("other machines cannot connect to this address: advertise=" + host);
         assertThatCode(() -> JoinCommand.requireOwnAddress(node, List.of("127.0.0.1:7403", "localhost:7405")))
                 .doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldAddNoLearnerWhenTheAdvertisedAddressDoesNotLeadToTheBoundOne(@TempDir final Path folder) {
+        try (InProcessNodes nodes = new InProcessNodes(folder.resolve("old"), 11, 1)) {
+            final Member free = InProcessNodes.onFreePorts(1).get(0);
+            final String address = "127.0.0.2:" + free.peerPort() + ":" + free.clientPort();
+            final StringWriter errors = new StringWriter();
+
+            final int exitCode = ClusterProgram.commandLine(System.out)
+                    .setErr(new PrintWriter(errors, true))
+                    .execute(
+                            "join",
+                            "--seed=" + nodes.clientAddresses(),
+                            "--advertise=" + address,
+                            "--set=bind=127.0.0.1",
+                            "--dir=" + folder.resolve("new"));
+
+            assertThat(errors.toString())
+                    .contains("the new node could not be reached: advertise=" + address)
+                    .hasLineCount(1);
+            assertThat(exitCode).isEqualTo(1);
+            assertThat(nodes.node(1).status().membership().contains(2)).isFalse();
+        } finally {
+            ClusterProcesses.find(folder.resolve("new")).ifPresent(ClusterProcesses::close);
+        }
     }
 
     @Test
