@@ -52,7 +52,8 @@ public interface ClientPort extends AutoCloseable {
     /**
      * Replaces the addresses that clients get of the leader and of the members. By default, a port keeps those of its settings.
      *
-     * @param addresses client addresses as {@code host:port}, by node id; they include that of this node
+     * @param addresses client addresses as {@code host:port}, by node id; they include that of this node. The text is empty for a member
+     *     whose address is not known
      * @param isMember returns whether a node is in the current membership; borrowed for the call
      */
     default void setMembers(final Map<Integer, String> addresses, final IntPredicate isMember) {

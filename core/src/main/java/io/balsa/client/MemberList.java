@@ -2,8 +2,10 @@ package io.balsa.client;
 
 import io.balsa.codec.sbe.client.ClientWelcomeDecoder;
 import io.balsa.link.MemberAddress;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads the addresses of the other members, which a node sends with its welcome, and again after a change. */
 final class MemberList {
@@ -16,9 +18,22 @@ final class MemberList {
      * @param end offset of the end of the message
      */
     static SortedMap<Integer, MemberAddress> of(final ClientWelcomeDecoder welcome, final int end) {
+        return of(text(welcome, end));
+    }
+
+    /** Returns the list as a text, which is empty for a node of an older release. */
+    static String text(final ClientWelcomeDecoder welcome, final int end) {
         final int textOffset = welcome.limit() + ClientWelcomeDecoder.memberAddressesHeaderLength();
         final boolean hasList = textOffset < end && textOffset + welcome.memberAddressesLength() <= end;
-        return hasList ? of(welcome.memberAddresses()) : new TreeMap<>();
+        return hasList ? welcome.memberAddresses() : "";
+    }
+
+    /** Returns the ids in a text that have no address. */
+    static List<Integer> withoutAddress(final String text) {
+        return Stream.of(text.split(",", -1))
+                .filter(member -> member.matches("\\d{1,9}="))
+                .map(member -> Integer.valueOf(member.replace("=", "")))
+                .toList();
     }
 
     /** Returns the client addresses in a text by node id, and skips invalid ones. */

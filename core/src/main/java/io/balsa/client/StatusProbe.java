@@ -22,7 +22,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.spi.SelectorProvider;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -61,7 +61,7 @@ public final class StatusProbe implements AutoCloseable {
     /** Whether the node has sent anything over this connection. */
     private boolean heard;
 
-    private SortedMap<Integer, MemberAddress> otherMembers = Collections.emptySortedMap();
+    private String memberList = "";
     private @Nullable StatusReport report;
     /** Body of the last reply. */
     private byte @Nullable [] body;
@@ -167,8 +167,13 @@ public final class StatusProbe implements AutoCloseable {
      */
     public SortedMap<Integer, String> otherMembers() {
         final SortedMap<Integer, String> addresses = new TreeMap<>();
-        otherMembers.forEach((nodeId, member) -> addresses.put(nodeId, member.toString()));
+        MemberList.of(memberList).forEach((nodeId, member) -> addresses.put(nodeId, member.toString()));
         return addresses;
+    }
+
+    /** Returns the ids of the members that {@link #otherMembers} lacks, because the node has no address for them. */
+    public List<Integer> membersWithoutAddress() {
+        return MemberList.withoutAddress(memberList);
     }
 
     private ByteBuffer askForBody(final Duration timeout, final Runnable question) {
@@ -306,7 +311,7 @@ public final class StatusProbe implements AutoCloseable {
                         new ClientWelcomeDecoder().wrap(buffer, offset, header.blockLength(), header.version());
                 connection.checkCertificate(welcome.clusterId(), welcome.nodeId());
                 welcome.skipLeaderAddress();
-                otherMembers = MemberList.of(welcome, frameOffset + frameLength);
+                memberList = MemberList.text(welcome, frameOffset + frameLength);
             }
             case LeaderChangeDecoder.TEMPLATE_ID -> {}
             default -> throw new IOException("unexpected message: templateId=" + header.templateId());

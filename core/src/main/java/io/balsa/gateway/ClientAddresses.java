@@ -56,10 +56,13 @@ final class ClientAddresses {
 
     /** Returns the addresses of all nodes. */
     List<MemberAddress> all() {
-        return byNode.values().stream().map(MemberAddress::parse).toList();
+        return byNode.values().stream()
+                .filter(address -> !address.isEmpty())
+                .map(MemberAddress::parse)
+                .toList();
     }
 
-    /** Returns the members except this node, as {@code id=host:port,id=host:port}. A very long list is incomplete. */
+    /** Returns the members except this node, as {@code id=host:port,id=host:port}. An unknown address is empty. A very long list is incomplete. */
     String otherMembers() {
         return otherMembers;
     }

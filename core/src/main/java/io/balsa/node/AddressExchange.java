@@ -9,10 +9,11 @@ import io.balsa.network.AnnouncementPublisher;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -194,10 +195,7 @@ final class AddressExchange implements AnnouncementHandler {
         if (own != null && own.address().equals(config.self().address())) {
             open.transport().introduce(own);
         }
-        open.clients()
-                .setMembers(
-                        now.stream().collect(Collectors.toMap(Member::nodeId, Member::clientAddress)),
-                        membership::contains);
+        open.clients().setMembers(clientAddresses(now, membership), membership::contains);
         onMembers.accept(now.stream()
                 .filter(member -> membership.contains(member.nodeId()))
                 .toList());
@@ -205,6 +203,16 @@ final class AddressExchange implements AnnouncementHandler {
             storedChange = book.changeCount();
             file.write(book.announcements());
         }
+    }
+
+    /** Returns the addresses by node id, with an empty text for a member without one. */
+    private static Map<Integer, String> clientAddresses(final List<Member> nodes, final Membership membership) {
+        final Map<Integer, String> addresses = new HashMap<>();
+        for (int slot = 0; slot < membership.memberCount(); slot++) {
+            addresses.put(membership.memberAt(slot), "");
+        }
+        nodes.forEach(node -> addresses.put(node.nodeId(), node.clientAddress()));
+        return addresses;
     }
 
     /** A node that waits to be added does not know the current membership. Any node in the book may be the leader. */

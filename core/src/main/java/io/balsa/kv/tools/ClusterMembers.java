@@ -1,6 +1,7 @@
 package io.balsa.kv.tools;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
 import io.balsa.client.ClusterChange;
 import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.client.StatusProbe;
@@ -52,6 +53,21 @@ final class ClusterMembers {
                     + "; check that the nodes are running, and that these are their client ports");
         }
         survey.nodes().forEach(node -> table.add(node.nodeId(), node.address(), 0, node.report()));
+    }
+
+    /** Prints the members for which the leader has no address. The status table has no line for them. */
+    static void printWithoutAddress(final String leader, final PrintStream out) {
+        try (StatusProbe probe = StatusProbe.of(leader, 0)) {
+            probe.ask(PROBE_TIMEOUT);
+            for (final int nodeId : probe.membersWithoutAddress()) {
+                out.println();
+                out.println("Node " + nodeId
+                        + " is a member without an address, as after an interrupted join. Start it, or run: cluster remove "
+                        + nodeId + " --at " + leader);
+            }
+        } catch (final ClientException e) {
+            out.println("The leader no longer answers: " + e.getMessage());
+        }
     }
 
     /**

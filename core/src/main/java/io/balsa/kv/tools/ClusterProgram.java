@@ -149,6 +149,7 @@ public final class ClusterProgram {
             }
         }
         table.lines(terminalWidth()).forEach(out::println);
+        table.leaderAddress().ifPresent(leader -> ClusterMembers.printWithoutAddress(leader, out));
         return CommandLine.ExitCode.OK;
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -72,6 +73,14 @@ final class StatusTable {
         lines.addAll(versions());
         lines.addAll(differences());
         return lines;
+    }
+
+    /** Returns the client address of the leader, if it answers. */
+    Optional<String> leaderAddress() {
+        return rows.stream()
+                .filter(row -> row.report != null && row.report.role() == NodeRole.LEADER)
+                .map(Row::address)
+                .findFirst();
     }
 
     /** Returns the zones of the nodes that answer, if any has one or commits need them. */

@@ -3,6 +3,8 @@ package io.balsa.kv.tools;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ClusterChange;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvTxn;
@@ -226,6 +228,20 @@ class StoreCommandsTest {
             assertThat(run("remove", "8"))
                     .isEqualTo("0 node 8 is not a member, and no address was known for it: voters=(1)\n");
             assertThat(run("remove", "1")).startsWith("1 ").endsWith("; add another voter first\n");
+        }
+    }
+
+    @Test
+    void shouldShowALearnerWithoutAnAddressUntilItIsRemoved() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
+            addresses = nodes.clientAddresses();
+            ClusterChange.join(ClientConfig.of(addresses), 2);
+
+            Spin.until(() -> run("status").contains("cluster remove 2 --at " + addresses));
+            assertThat(run("put", "city", "Lisbon")).startsWith("0 OK");
+
+            assertThat(run("remove", "2")).startsWith("0 ");
+            Spin.until(() -> !run("status").contains("cluster remove"));
         }
     }
 
