@@ -54,10 +54,19 @@ record Ending(Throwable reason, boolean hadStarted, boolean hadToLoad) {
                 && isNeeded(FileKind.of(refused.path()), refused.refusal());
     }
 
+    /** Returns whether a new node had no room to create its files. It has promised nothing yet, and cannot start without them. */
+    boolean hadNoRoomToBegin(final OfflineDirectory directory) {
+        return !hadStarted
+                && isStorageFailure()
+                && root() instanceof SimDisk.Refused refused
+                && refused.refusal() == IoFault.ROOM
+                && !directory.isComplete();
+    }
+
     /**
      * A node needs the files that keep its promises, and the snapshot that its state machine must load. A start also renames damaged
      * snapshots and deletes unfinished ones. Writing or sending snapshots can wait, and so can updates of existing files about other
-     * members. A full disk never ends a node: the node rejects writes instead.
+     * members. A full disk never ends a node that has its files: the node rejects writes instead.
      */
     private boolean isNeeded(final FileKind file, final IoFault refusal) {
         return switch (file) {

@@ -1,11 +1,17 @@
 package io.balsa.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.disk.Damage;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageException;
+import io.balsa.log.DataDirectory;
+import io.balsa.log.LogConfig;
+import io.balsa.node.Member;
+import io.balsa.node.NodeConfig;
+import io.balsa.testing.SmallNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -40,6 +46,25 @@ class EndingTest {
         final Throwable reason = StorageException.of("snapshot cannot be deleted", SNAPSHOT, refused);
         assertThat(new Ending(reason, true, true).isExcusedByDisk()).isFalse();
         assertThat(new Ending(reason, false, true).isExcusedByDisk()).isTrue();
+    }
+
+    @Test
+    void shouldAcceptAFullDiskAtAStartOnlyWhenTheNodeIsNew() {
+        final NodeConfig config = SmallNode.config()
+                .clusterId(1)
+                .nodeId(1)
+                .members(new Member(1, "127.0.0.1", 1, 2))
+                .dataDirectory(Path.of("/data/node-1"))
+                .build();
+        final OfflineDirectory directory = new OfflineDirectory(disk, config);
+        final LogConfig sizes = new LogConfig(1 << 20, 1 << 16);
+        disk.leaveRoom(0);
+        final Throwable reason = catchThrowable(() -> DataDirectory.open(disk, config.dataDirectory(), 1, 1, 1, sizes));
+
+        assertThat(new Ending(reason, false, true).hadNoRoomToBegin(directory)).isTrue();
+        disk.leaveRoom(Long.MAX_VALUE);
+        DataDirectory.open(disk, config.dataDirectory(), 1, 1, 1, sizes).close();
+        assertThat(new Ending(reason, false, true).hadNoRoomToBegin(directory)).isFalse();
     }
 
     private Throwable refusedRead() throws IOException {

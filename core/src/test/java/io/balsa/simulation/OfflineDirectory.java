@@ -37,6 +37,16 @@ final class OfflineDirectory {
         return new OfflineDirectory(disk.afterPowerCut(Survival.FORCED_ONLY, new Random(0)), config);
     }
 
+    /** Returns whether a node has created all files of its directory; changes nothing. */
+    boolean isComplete() {
+        try {
+            DirectoryInspector.identityOf(copy(), config.dataDirectory());
+            return true;
+        } catch (final StorageException e) {
+            return e.isDamage();
+        }
+    }
+
     /** Returns whether the files say that a member had the log beyond an index; changes nothing. */
     boolean remembers(final int peerId, final long index) {
         try (DataDirectory directory = open(copy());

@@ -383,7 +383,7 @@ final class SimMachine implements RegisterMachine.Listener {
             configure();
             reboot(Survival.ALL);
         } else if (!ending.isStorageFailure() || !damage.mend(reason)) {
-            if (!ending.isExcusedByDisk()) {
+            if (!ending.isExcusedByDisk() && !ending.hadNoRoomToBegin(directory())) {
                 throw new SimViolation(Ending.PROPERTY, "node=" + nodeId + " ends: " + reason, reason);
             }
             reboot(Survival.ANY);
