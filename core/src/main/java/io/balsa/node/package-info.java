@@ -103,7 +103,7 @@
  *       entries are already deleted, or disks are full, this happens only when all members are connected, run such a release and have disk
  *       space.
  *   <li>A client learns the origin only when it connects to a leader. If the log had none at each of those times, the client keeps its
- *       session after all nodes were emptied.
+ *       session after all nodes were emptied. If a new leader replaces the first origin that it has learned, the client opens a new session.
  *   <li>A node does not know yet that the first entry of its log is committed. Another log may replace it, as Raft replaces any entry that
  *       is not known to be committed.
  * </ul>

@@ -3,7 +3,6 @@ package io.balsa.kv.tools;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.ClusterChange;
-import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.ClusterOperation;
@@ -18,6 +17,9 @@ import java.util.Properties;
  * <p>Threading: one owner; blocks.
  */
 final class ClusterMembers {
+    /** For a survey that decides only about the words of a message. A dead node must not delay its own removal for long. */
+    private static final Duration GLANCE_TIMEOUT = Duration.ofSeconds(2);
+
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
     private static final long TELL_INTERVAL_NS = 2_000_000_000L;
 
@@ -70,28 +72,20 @@ final class ClusterMembers {
         }
     }
 
-    /**
-     * Transfers leadership to a node. The leader accepts no writes during an attempt, so none is made for a node that is down.
-     *
-     * @throws ClusterException when the node does not answer
-     */
+    /** Transfers leadership to a node. The members may reach a node that this machine cannot, so the attempt is always made. */
     void lead(final int nodeId) {
-        final ClusterSurvey survey = survey();
-        final String silent = survey.silentAddressOf(nodeId);
-        // Only the members may be able to reach an address that the operator has not given.
-        if (silent != null && List.of(addresses.split(",", -1)).contains(silent)) {
-            throw new ClusterException(down(nodeId, silent));
-        }
         try {
             change(ClusterOperation.LEAD, nodeId, "leads");
-        } catch (final IndeterminateOutcomeException e) {
-            throw silent == null ? e : new ClusterException(down(nodeId, silent), e);
+        } catch (final ClientException e) {
+            final String silent = survey().silentAddressOf(nodeId);
+            if (silent == null) {
+                throw e;
+            }
+            throw new ClusterException(
+                    "the node is down, or does not answer: node=" + nodeId + ", address=" + silent
+                            + "; start it, or choose another voter. The transfer ended with: " + e.getMessage(),
+                    e);
         }
-    }
-
-    private static String down(final int nodeId, final String address) {
-        return "the node is down, or does not answer: node=" + nodeId + ", address=" + address
-                + "; start it, or choose another voter";
     }
 
     /** Requires or lifts the rule that commits need two zones. */
@@ -102,11 +96,10 @@ final class ClusterMembers {
 
     /** Removes a node from the members. An unknown id is no error: the command may be repeated, and a learner may have no address. */
     void remove(final int nodeId) {
-        final boolean isKnown = survey().nodes().stream().anyMatch(node -> node.nodeId() == nodeId);
-        change(
-                ClusterOperation.REMOVE,
-                nodeId,
-                isKnown ? "is not a member any more" : "is not a member, and no address was known for it");
+        final ClusterSurvey survey = survey(GLANCE_TIMEOUT);
+        final boolean isUnknown =
+                survey.problems().isEmpty() && survey.nodes().stream().noneMatch(node -> node.nodeId() == nodeId);
+        change(ClusterOperation.REMOVE, nodeId, "is not a member any more" + (isUnknown ? ", or never was" : ""));
     }
 
     /**
@@ -193,6 +186,10 @@ final class ClusterMembers {
 
     /** Asks all nodes for their status. */
     ClusterSurvey survey() {
-        return ClusterSurvey.of(List.of(addresses.split(",", -1)), clusterId, PROBE_TIMEOUT);
+        return survey(PROBE_TIMEOUT);
+    }
+
+    private ClusterSurvey survey(final Duration timeout) {
+        return ClusterSurvey.of(List.of(addresses.split(",", -1)), clusterId, timeout);
     }
 }

@@ -211,17 +211,18 @@ final class JoinCommand implements Callable<Integer> {
         // The node may start in another working directory.
         for (final String key : settings.stringPropertyNames()) {
             if (key.matches("(etcd\\.)?tls\\.(certificate|key|authorities)|archive\\.dir")) {
-                settings.setProperty(key, absolute(settings.getProperty(key)));
+                settings.setProperty(key, absolute(key, settings.getProperty(key)));
             }
         }
         return settings;
     }
 
-    /** Keeps a text that is not a plain path, such as {@code ~/balsa}, so that the check of the settings finds it. */
-    private static String absolute(final String text) {
+    /** Keeps an archive folder that is not a plain path, such as {@code ~/balsa}, so that the check of the settings rejects it. */
+    static String absolute(final String key, final String text) {
         final Path path = PathText.parse(text);
-        final boolean isPlain = !text.isEmpty() && NodeConfig.settingOf(path).equals(path.toString());
-        return isPlain ? NodeConfig.settingOf(path.toAbsolutePath()) : text;
+        final boolean isRejected =
+                key.equals("archive.dir") && !NodeConfig.settingOf(path).equals(path.toString());
+        return text.isEmpty() || isRejected ? text : NodeConfig.settingOf(path.toAbsolutePath());
     }
 
     private Seed askSeeds(final long clusterId) {

@@ -47,6 +47,13 @@ class JoinCommandTest {
         assertThat(exitCode).isEqualTo(2);
     }
 
+    /** The node runs in another working directory than the command. */
+    @Test
+    void shouldStoreAnAbsolutePathWhenAFileHasAnUnusualName() {
+        assertThat(Path.of(JoinCommand.absolute("tls.key", "certs #2/node.key")).normalize())
+                .isEqualTo(Path.of("certs #2/node.key").toAbsolutePath());
+    }
+
     @Test
     void shouldNotTakeTheZoneOfAnotherMember(@TempDir final Path folder) throws IOException {
         final String config = "--config=" + Files.writeString(folder.resolve("other"), "zone=1\ntick.ms=20\n");

@@ -75,7 +75,8 @@ class LocalClusterTest {
         assertThat(printed("cas city Lisbon Porto")).startsWith("OK");
         assertThat(printed("status")).contains("down").contains("leader");
         assertThat(cluster("lead " + first)).isEqualTo(1);
-        assertThat(errors.toString()).contains("the node is down, or does not answer: node=" + first);
+        assertThat(errors.toString())
+                .contains("the node is down, or does not answer: node=" + first, "The transfer ended with: ");
         assertThat(printed("top --count 1")).contains("2 of 3 nodes answer").contains("no answer");
         assertThat(printed("restart " + first)).startsWith("node " + first + " is running");
         final int second = processes.awaitLeader(PATIENCE);
