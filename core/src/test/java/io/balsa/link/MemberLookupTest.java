@@ -126,7 +126,7 @@ class MemberLookupTest {
         "1.2.3.4.5:1, false",
         "1.2.3.4.:1, false",
         "10.0.0.x:1, false",
-        "host:7001:1, false",
+        "host:x:1, false",
         "10.0.1:1, false",
         "alpha:1, false",
         "1.example:1, false"
