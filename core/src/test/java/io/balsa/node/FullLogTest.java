@@ -13,6 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** The log of the only node of a cluster has filled the disk. It becomes shorter, although there are no new entries. */
 class FullLogTest {
     private static final int SEGMENT_BYTES = 256 << 10;
+    private static final int CYCLES_PER_TICK = 50;
+    /** The node tries three times to shorten its log within so many ticks. */
+    private static final int MOST_ATTEMPTS = 15_000;
 
     @TempDir
     private Path directory;
@@ -82,8 +85,7 @@ class FullLogTest {
             disk.leaveRoom(0);
 
             final int[] cycles = {0};
-            final int cyclesPerTick = 50;
-            run(cluster, () -> client.step(10 + ++cycles[0] / cyclesPerTick, 10) >= 0 && client.failedCount() > 0);
+            run(cluster, () -> client.step(10 + ++cycles[0] / CYCLES_PER_TICK, 10) >= 0 && client.failedCount() > 0);
 
             assertThat(log.linesWith("take a snapshot")).hasSizeBetween(1, 5);
         }
@@ -168,8 +170,23 @@ class FullLogTest {
         run(cluster, () -> client.step(Integer.MAX_VALUE, 64) >= 0 && client.failedCount() > 0);
     }
 
-    private static void runUntilWritten(final LocalCluster cluster, final NumberClient client) {
-        run(cluster, () -> client.step(Integer.MAX_VALUE, 64) >= 0 && client.isAcknowledged(client.endedCount() - 1));
+    /**
+     * Tries one command in each tick. Each rejected command uses up a number, and the state is as long as its highest number. So faster attempts
+     * would let a single accepted command make the state too long for this disk.
+     */
+    private void runUntilWritten(final LocalCluster cluster, final NumberClient client) {
+        run(cluster, () -> client.step(0, 0) >= 0 && client.isIdle());
+        for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+            final int number = client.endedCount();
+            run(cluster, () -> client.step(number + 1, 1) >= 0 && client.endedCount() > number);
+            if (client.isAcknowledged(number)) {
+                return;
+            }
+            for (int cycle = 0; cycle < CYCLES_PER_TICK; cycle++) {
+                cluster.doWork();
+            }
+        }
+        throw new AssertionError("the node accepts no writes: events=" + log.linesWith("node 1"));
     }
 
     private static void run(final LocalCluster cluster, final BooleanSupplier isDone) {

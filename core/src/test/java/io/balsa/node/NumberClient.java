@@ -57,6 +57,11 @@ final class NumberClient implements AutoCloseable, ReplyHandler {
         return client.isConnected();
     }
 
+    /** Returns whether all commands that were sent have ended. */
+    boolean isIdle() {
+        return nextNumber == endedCount;
+    }
+
     int endedCount() {
         return endedCount;
     }
