@@ -2,10 +2,11 @@ package io.balsa.node;
 
 import io.balsa.client.ClientPort;
 import io.balsa.client.IngressRing;
+import io.balsa.consensus.Raft;
 import io.balsa.monitoring.TimeHistogram;
 
 /**
- * The requests of clients on their way in, and the answers on their way out.
+ * The requests of clients and operators on their way in, and the answers on their way out.
  *
  * <p>For each request, it measures the longest time that the request may have waited: since the last cycle that left no request behind.
  *
@@ -16,6 +17,9 @@ final class ClientTraffic {
     private final IngressRing ingress;
     private final ClientRequests requests;
     private final ChangeRequests changes;
+    private final AdminRequests adminRequests;
+    private final Raft raft;
+    private final StageRecorder stageTimes;
     private final int batch;
     private final TimeHistogram queueTimes = new TimeHistogram();
     /** Time after which all waiting requests have arrived. */
@@ -29,11 +33,17 @@ final class ClientTraffic {
             final IngressRing ingress,
             final ClientRequests requests,
             final ChangeRequests changes,
+            final AdminRequests adminRequests,
+            final Raft raft,
+            final StageRecorder stageTimes,
             final int batch) {
         this.port = port;
         this.ingress = ingress;
         this.requests = requests;
         this.changes = changes;
+        this.adminRequests = adminRequests;
+        this.raft = raft;
+        this.stageTimes = stageTimes;
         this.batch = batch;
     }
 
@@ -42,17 +52,25 @@ final class ClientTraffic {
         return port.takeIn();
     }
 
-    /** Returns whether {@link #receive} has work to do. */
+    /** Returns whether another thread has a new request. */
     boolean isPending() {
-        return port.isPending();
+        return port.isPending() || adminRequests.isPending();
     }
 
     /**
-     * Passes a batch of requests to the core, after setting the clock if a timer has expired; returns the amount of work.
+     * Passes a batch of requests to the core, and then those of operators. Returns the amount of work.
      *
      * @param wasIdle whether the node waited for requests before this cycle, so that new ones did not wait for the node
      */
     int submit(final long nowNs, final boolean wasIdle) {
+        final long lastIndex = raft.lastIndex();
+        final int taken = takeBatch(nowNs, wasIdle);
+        stageTimes.begin(lastIndex + 1, raft.lastIndex(), nowNs);
+        return taken + adminRequests.doWork();
+    }
+
+    /** The clock is set first if a timer has expired. */
+    private int takeBatch(final long nowNs, final boolean wasIdle) {
         if (wasIdle && !hasBacklog) {
             waitingSinceNs = nowNs;
         }
@@ -73,14 +91,16 @@ final class ClientTraffic {
         return queueTimes;
     }
 
-    /** Sends the answers. */
-    int answer(final long nowNs) {
-        final int answered = changes.doWork();
-        return answered + port.doWork(nowNs);
+    /** Sends the answers, which include those to all commands up to an index. */
+    int answer(final long nowNs, final long appliedIndex) {
+        final int answered = changes.doWork() + port.doWork(nowNs);
+        stageTimes.reach(CommandStage.ANSWERED, appliedIndex);
+        return answered;
     }
 
-    /** Disconnects the clients, so that they look for another node. */
+    /** Fails the requests of operators. Disconnects the clients, so that they look for another node. */
     void close() {
+        adminRequests.close();
         port.close();
     }
 }

@@ -30,7 +30,7 @@ final class CommandVersions {
     private final Raft raft;
     private final LogStore log;
     private final Transport transport;
-    private final PeerIndexes peerIndexes;
+    private final PeerReports reports;
     private final ApplyAgent apply;
     /** Index of the last entry that this node has appended. Another leader may have replaced it. */
     private long raisedIndex;
@@ -44,14 +44,14 @@ final class CommandVersions {
             final Raft raft,
             final LogStore log,
             final Transport transport,
-            final PeerIndexes peerIndexes,
+            final PeerReports reports,
             final ApplyAgent apply) {
         this.nodeId = nodeId;
         this.ownVersion = ownVersion;
         this.raft = raft;
         this.log = log;
         this.transport = transport;
-        this.peerIndexes = peerIndexes;
+        this.reports = reports;
         this.apply = apply;
     }
 
@@ -87,7 +87,7 @@ final class CommandVersions {
             final int memberId = members.memberAt(slot);
             if (memberId != nodeId) {
                 final boolean isConnected = transport.version(memberId) != ProtocolVersions.NONE;
-                newest = Math.min(newest, isConnected ? peerIndexes.commandVersionOf(memberId) : 0);
+                newest = Math.min(newest, isConnected ? reports.commandVersionOf(memberId) : 0);
             }
         }
         return newest;

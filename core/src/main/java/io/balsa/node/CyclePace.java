@@ -34,12 +34,14 @@ final class CyclePace {
         spinNs = TimeUnit.MICROSECONDS.toNanos(config.get(NodeSetting.IDLE_SPIN_US));
     }
 
-    NanoClock clock() {
-        return clock;
+    /** Returns whether a tick is due, and starts the next one. */
+    boolean takeTick(final long nowNs) {
+        return ticks.take(nowNs);
     }
 
-    TickSource ticks() {
-        return ticks;
+    /** See {@link TickSource#missedTicks}. */
+    long missedTicks() {
+        return ticks.missedTicks();
     }
 
     /** Returns whether the last cycle had no work. */

@@ -124,10 +124,6 @@ final class DiskWork {
         }
     }
 
-    void updateStatus(final NodeStatus status) {
-        status.update(sync);
-    }
-
     /** The log could not be synced, which is final. */
     private static final class SyncFailedException extends RuntimeException {
         private static final long serialVersionUID = 1L;

@@ -22,14 +22,16 @@ final class MembershipApplier implements MembershipHandler {
     private final Raft raft;
     private final NodeRecovery recovery;
     private final AdminRequests adminRequests;
+    private final Zones zones;
     private final MembershipCodec codec = new MembershipCodec();
 
     MembershipApplier(
-            final int nodeId, final Raft raft, final NodeRecovery recovery, final AdminRequests adminRequests) {
+            final int nodeId, final Raft raft, final NodeRecovery recovery, final AdminRequests adminRequests, final Zones zones) {
         this.nodeId = nodeId;
         this.raft = raft;
         this.recovery = recovery;
         this.adminRequests = adminRequests;
+        this.zones = zones;
     }
 
     @Override
@@ -45,6 +47,7 @@ final class MembershipApplier implements MembershipHandler {
         }
         recovery.noteMembership(index, raft.status().termAt(index));
         raft.applyMembership(index, next);
+        zones.update();
         adminRequests.onMembership(index, before, next);
         if (!next.equals(before)) {
             NodeEvents.membershipChanged(nodeId, index, next);

@@ -75,13 +75,16 @@ final class NodeParts implements AutoCloseable {
     /** Newest command version that this node can apply. */
     private final int newestCommandVersion;
 
-    private final PeerIndexes peerIndexes;
+    private final Zones zones;
+    private final PeerReports reports;
     private final StateComparison states;
     private final Transport transport;
     private final StageRecorder stageTimes;
     private final Agent diskAgent;
     private final ClientPort clientPort;
     private final NetworkCounters networkCounters = new NetworkCounters();
+    private final StatusPublisher statusPublisher;
+    private final LeadershipNotice leadership;
     private final ConsensusAgent consensusAgent;
     private final List<Metric> metrics;
 
@@ -103,6 +106,7 @@ final class NodeParts implements AutoCloseable {
             origin = recovery.openOrigin(hasOrigins() ? environment::nextRandom : () -> 0);
             origin.onCommit(raft.commitIndex());
             peerOrigins = new PeerOrigins(config.nodeId(), raft.status(), origin);
+            zones = new Zones(config, raft);
             addressFile = new AddressFile(config, environment.disk(), environment.clock(), recovery.identity());
             addresses = new AddressExchange(config, raft.status(), addressFile, status::onMembers);
             adminRequests =
@@ -119,12 +123,14 @@ final class NodeParts implements AutoCloseable {
             apply = applyAgent(stateMachine, reads, egress, gatewayId);
             recovery.restore(apply);
             snapshots = snapshotWork(environment, egress);
+            statusPublisher = new StatusPublisher(status, raft, recovery.log(), origin, syncAgent, apply, snapshots);
             final ChangeRequests changes = new ChangeRequests(config.nodeId(), raft, adminRequests, apply, egress);
             newestCommandVersion = PartSettings.newestCommandVersion(config, stateMachine);
-            peerIndexes = new PeerIndexes(config, raft, peerOrigins, recovery.peerIndexes(), newestCommandVersion);
+            final PeerIndexes peerIndexes = new PeerIndexes(config.nodeId(), recovery.peerIndexes());
+            reports = new PeerReports(config, raft, peerOrigins, peerIndexes, zones, newestCommandVersion);
             states = new StateComparison(config, raft, peerOrigins, apply, counters);
             archive = closing(new NodeArchive(environment, config, recovery, origin, status, stateMachine));
-            diskAgent = diskAgent(environment.disk());
+            diskAgent = diskAgent(environment.disk(), peerIndexes);
             transport = transport(environment);
             clientPort = closing(environment.openClientPort(config, gatewayId, ingress, egress, statusSource()));
             addresses.connect(transport, clientPort);
@@ -132,8 +138,8 @@ final class NodeParts implements AutoCloseable {
             final LeaderClock clock = clock(environment, versions, stateMachine);
             final WaitingReads waitingReads = waitingReads(environment, reads);
             final ClientRequests requests = requests(waitingReads, changes, egress, clock);
-            final ClientTraffic traffic =
-                    new ClientTraffic(clientPort, ingress, requests, changes, config.getInt(NodeSetting.INGRESS_BATCH));
+            final ClientTraffic traffic = traffic(ingress, requests, changes);
+            leadership = new LeadershipNotice(config, raft, apply, transport);
             consensusAgent = dutyCycle(environment, traffic, requests, waitingReads, egress, versions);
             metrics = metrics(environment.disk(), traffic);
             closing(environment.openMonitoringPort(
@@ -155,6 +161,10 @@ final class NodeParts implements AutoCloseable {
 
     ConsensusAgent consensusAgent() {
         return consensusAgent;
+    }
+
+    LeadershipNotice leadership() {
+        return leadership;
     }
 
     AdminRequests adminRequests() {
@@ -243,7 +253,6 @@ final class NodeParts implements AutoCloseable {
                 environment.clock(),
                 recovery,
                 origin,
-                peerOrigins,
                 raft,
                 apply,
                 egress,
@@ -258,20 +267,14 @@ final class NodeParts implements AutoCloseable {
             final EgressRing egress,
             final CommandVersions versions) {
         return new ConsensusAgent(
-                config,
                 new CyclePace(config, environment.clock(), arrivals),
-                transport,
+                new PeerExchange(raft, transport, reports, states, originSearch(), versions, addresses),
                 traffic,
-                adminRequests,
-                raft,
-                router(waitingReads, egress),
+                driver(waitingReads, egress),
                 new DiskWork(config, environment.clock(), raft, syncAgent, diskAgent, stageTimes),
-                apply,
-                snapshots,
+                new StateWork(config, environment.clock(), apply, snapshots, stageTimes),
                 availabilityCheck(requests, waitingReads),
-                new PeerExchange(raft, recovery, peerIndexes, states, originSearch(), versions, addresses),
-                stageTimes,
-                status);
+                statusPublisher);
     }
 
     private ApplyAgent applyAgent(
@@ -280,7 +283,7 @@ final class NodeParts implements AutoCloseable {
                 recovery.log().newCursor(),
                 stateMachine,
                 new SessionTable(PartSettings.initialReplyBytes(config)),
-                new MembershipApplier(config.nodeId(), raft, recovery, adminRequests),
+                new MembershipApplier(config.nodeId(), raft, recovery, adminRequests, zones),
                 reads,
                 egress,
                 gatewayId,
@@ -290,7 +293,7 @@ final class NodeParts implements AutoCloseable {
 
     private CommandVersions commandVersions(final Environment environment) {
         final CommandVersions versions = new CommandVersions(
-                config.nodeId(), newestCommandVersion, raft, recovery.log(), transport, peerIndexes, apply);
+                config.nodeId(), newestCommandVersion, raft, recovery.log(), transport, reports, apply);
         SessionOwners.connect(config, environment.clock(), clientPort, apply, recovery.log(), versions);
         return versions;
     }
@@ -315,7 +318,7 @@ final class NodeParts implements AutoCloseable {
                 peerOrigins,
                 log,
                 snapshots.messages(),
-                peerIndexes,
+                reports,
                 states,
                 addresses,
                 GROUP_ID,
@@ -339,24 +342,28 @@ final class NodeParts implements AutoCloseable {
                 config.nodeId(), raft, recovery.log(), transport, reads, changes, egress, apply, clock);
     }
 
-    private OutputRouter router(final WaitingReads reads, final EgressRing egress) {
+    private ClientTraffic traffic(final IngressRing ingress, final ClientRequests requests, final ChangeRequests changes) {
+        final int batch = config.getInt(NodeSetting.INGRESS_BATCH);
+        return new ClientTraffic(clientPort, ingress, requests, changes, adminRequests, raft, stageTimes, batch);
+    }
+
+    private RaftDriver driver(final WaitingReads reads, final EgressRing egress) {
+        final RaftStorage storage = new RaftStorage(recovery, origin, syncAgent);
         final RoleChange roleChange = new RoleChange(reads, stageTimes, apply, egress, adminRequests, counters);
         final OutputRouter router = new OutputRouter(
                 transport,
                 // Longer messages could block a follower whose log cannot grow.
                 Math.min(config.getInt(NodeSetting.APPEND_MAX_BYTES), SnapshotKeeper.leastRoomBytes(config)),
-                recovery,
-                origin,
-                syncAgent,
+                storage,
                 apply,
                 reads,
                 snapshots,
                 roleChange,
                 stageTimes);
-        peerIndexes.connect(router);
+        reports.connect(router);
         states.connect(router);
-        snapshots.connect(new SnapshotPublisher(transport, GROUP_ID));
-        return router;
+        snapshots.connect(new SnapshotPublisher(transport, GROUP_ID), peerOrigins, zones::update);
+        return new RaftDriver(raft, router, leadership, storage);
     }
 
     private AvailabilityCheck availabilityCheck(final ClientRequests requests, final WaitingReads reads) {
@@ -399,7 +406,7 @@ final class NodeParts implements AutoCloseable {
 
     /** Returns whether a peer is connected and has sent its first message, which contains the newest command version that it can apply. */
     boolean isConnected(final int peerId) {
-        return transport.isConnected(peerId) && peerIndexes.hasHeardFrom(peerId);
+        return transport.isConnected(peerId) && reports.hasHeardFrom(peerId);
     }
 
     private boolean hasLog(final int peerId) {
@@ -409,7 +416,7 @@ final class NodeParts implements AutoCloseable {
     private boolean isTooOld(final int peerId) {
         final boolean lacksZones =
                 raft.membership().needsTwoZones() && transport.version(peerId) < ProtocolVersions.ZONES;
-        return isConnected(peerId) && (lacksZones || peerIndexes.commandVersionOf(peerId) < apply.commandVersion());
+        return isConnected(peerId) && (lacksZones || reports.commandVersionOf(peerId) < apply.commandVersion());
     }
 
     /** Called on a thread that syncs the log. */
@@ -418,7 +425,7 @@ final class NodeParts implements AutoCloseable {
         segmentAgent.wake();
     }
 
-    private Agent diskAgent(final Disk disk) {
+    private Agent diskAgent(final Disk disk, final PeerIndexes peerIndexes) {
         final List<Agent> agents = new ArrayList<>(List.of(snapshots.agent(), peerIndexes, addressFile, archive));
         if (config.threadingMode() != ThreadingMode.SHARED) {
             agents.add(segmentAgent);
@@ -445,44 +452,18 @@ final class NodeParts implements AutoCloseable {
     }
 
     private void fillStatus(final StatusReplyEncoder reply) {
-        final LogUsage log = status.logUsage();
+        statusPublisher.fill(reply);
+        states.fill(reply);
         for (int bucket = 0; bucket < TimeDistribution.BUCKETS; bucket++) {
             reply.commitTimes(bucket, stageTimes.times().commitTimes().count(bucket));
-            reply.syncTimes(bucket, syncAgent.syncTimes().count(bucket));
         }
-        states.fill(reply);
-        reply.leaderId(raft.leaderId())
-                .term(raft.term())
-                .firstIndex(recovery.log().firstIndex())
-                .lastIndex(raft.lastIndex())
-                .commitIndex(raft.commitIndex())
-                .appliedIndex(apply.appliedIndex())
-                .snapshotIndex(snapshots.newestIndex())
-                .failedSnapshotIndex(snapshots.failedIndex())
-                .processId(ProcessHandle.current().pid())
-                .uptimeMs(status.uptimeMs())
-                .cpuNs(status.cpuNs())
-                .allocatedBytes(status.allocatedBytes())
-                .gcCount(status.gcCount())
-                .syncs(syncAgent.syncCount())
-                .slowSyncs(syncAgent.slowSyncCount())
-                .slowSyncNs(syncAgent.slowSyncNs())
-                .mappedBytes(log.mappedBytes())
-                .offHeapBytes(log.offHeapBytes() + apply.reservedReplyBytes())
-                .commands(apply.commandCount())
-                .queries(apply.queryCount())
-                .elections(counters.termsLed())
+        reply.elections(counters.termsLed())
                 .badPeerFrames(networkCounters.get(NetworkCounter.BAD_MESSAGES)
                         + networkCounters.get(NetworkCounter.BAD_HANDSHAKES))
                 .badClientFrames(clientPort.counters().badFrames())
                 .connections((int) clientPort.counters().connections())
-                .logOrigin(origin.get().number())
-                .commandVersion(status.commandVersion())
                 .newestCommandVersion(newestCommandVersion)
-                .zone(Zones.of(config))
-                .needsTwoZones(raft.membership().needsTwoZones() ? 1 : 0)
-                .stateAgeNs(status.stateAgeNs())
-                .role(NodeRole.get((short) raft.role().ordinal()))
+                .zone(zones.own())
                 .syncMode(config.syncPolicy() == SyncPolicy.NEVER ? SyncMode.NEVER : SyncMode.EVERY_BATCH)
                 .putDataDirectory(dataDirectory, 0, dataDirectory.length);
     }

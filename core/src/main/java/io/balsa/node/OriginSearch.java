@@ -45,11 +45,6 @@ final class OriginSearch {
         this.mayBegin = mayBegin;
     }
 
-    /** Returns the number of the log's origin, 0 for none. */
-    long number() {
-        return own.get().number();
-    }
-
     /** Searches again. Called once per tick. */
     void tick() {
         if (own.get().isKnown()) {

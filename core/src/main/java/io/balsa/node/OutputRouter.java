@@ -21,15 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: the consensus duty cycle.
  */
 final class OutputRouter extends PeerPublisher implements RaftOutput {
-    private static final UnsafeBuffer EMPTY = new UnsafeBuffer(0, 0);
-
-    private final UnsafeBuffer termStart = new UnsafeBuffer(new byte[TermStart.LENGTH]);
-
-    private final NodeRecovery recovery;
-    private final HardStateFile hardState;
-    private final LogStore log;
-    private final LogOrigin origin;
-    private final LogSyncAgent sync;
+    private final RaftStorage storage;
     private final ApplyAgent apply;
     private final WaitingReads reads;
     private final SnapshotWork snapshots;
@@ -40,20 +32,14 @@ final class OutputRouter extends PeerPublisher implements RaftOutput {
     OutputRouter(
             final Transport transport,
             final int maxAppendBytes,
-            final NodeRecovery recovery,
-            final LogOrigin origin,
-            final LogSyncAgent sync,
+            final RaftStorage storage,
             final ApplyAgent apply,
             final WaitingReads reads,
             final SnapshotWork snapshots,
             final RoleChange roleChange,
             final StageRecorder stageTimes) {
-        super(transport, recovery.log(), NodeParts.GROUP_ID, maxAppendBytes);
-        this.recovery = recovery;
-        this.hardState = recovery.hardState();
-        this.log = recovery.log();
-        this.origin = origin;
-        this.sync = sync;
+        super(transport, storage.log(), NodeParts.GROUP_ID, maxAppendBytes);
+        this.storage = storage;
         this.apply = apply;
         this.reads = reads;
         this.snapshots = snapshots;
@@ -63,32 +49,27 @@ final class OutputRouter extends PeerPublisher implements RaftOutput {
 
     @Override
     public void onHardState(final long sequence, final long term, final int votedFor) {
-        hardState.store(term, votedFor);
-        sync.request(sequence);
+        storage.storeHardState(sequence, term, votedFor);
     }
 
     @Override
     public void onEntriesLost(final long index) {
-        recovery.noteLoss(index);
+        storage.noteLoss(index);
     }
 
     @Override
     public void onTermStart(final long index, final long term) {
-        // If the disks of the other nodes are full, they accept this entry only if it is empty. OriginSearch then
-        // writes the origin later.
-        final boolean hasRoom = origin.get().isKnown() || log.canTake(EntryFrame.alignedLength(TermStart.LENGTH));
-        final int length = hasRoom ? origin.onTermStart(index, term, termStart) : 0;
-        log.append(index, term, EntryType.NO_OP, termStart, 0, length);
+        storage.appendTermStart(index, term);
     }
 
     @Override
     public void onLeaveJoint(final long index, final long term) {
-        log.append(index, term, EntryType.MEMBERSHIP, EMPTY, 0, 0);
+        storage.appendLeaveJoint(index, term);
     }
 
     @Override
     public void onAppend(final long sequence, final long firstIndex, final long lastIndex) {
-        sync.request(sequence);
+        storage.requestSync(sequence);
     }
 
     @Override
@@ -117,8 +98,7 @@ final class OutputRouter extends PeerPublisher implements RaftOutput {
     @Override
     public long onCommit(final long commitIndex) {
         committedIndex = commitIndex;
-        // This must happen before later committed entries are applied and answered.
-        origin.onCommit(commitIndex);
+        storage.noteCommit(commitIndex);
         apply.onCommit(commitIndex);
         stageTimes.reach(CommandStage.COMMITTED, commitIndex);
         return commitIndex;

@@ -1,17 +1,18 @@
 package io.balsa.node;
 
 import io.balsa.consensus.Raft;
+import io.balsa.network.Transport;
 
 /**
- * What the members tell each other besides the messages of the consensus core. Each member reports how much of the log it has had, and the
- * origin of its log. It also sends its command version, its zone, hashes of its state, and addresses.
+ * Keeps the connections to the other members, and exchanges what they must know besides the messages of the consensus core. Each member reports
+ * how much of the log it has had, and the origin of its log. It also sends its command version, its zone, hashes of its state, and addresses.
  *
  * <p>Threading: the consensus duty cycle.
  */
 final class PeerExchange {
     private final Raft raft;
-    private final NodeRecovery recovery;
-    private final PeerIndexes peerIndexes;
+    private final Transport transport;
+    private final PeerReports reports;
     private final StateComparison states;
     private final OriginSearch originSearch;
     private final CommandVersions commandVersions;
@@ -19,46 +20,33 @@ final class PeerExchange {
 
     PeerExchange(
             final Raft raft,
-            final NodeRecovery recovery,
-            final PeerIndexes peerIndexes,
+            final Transport transport,
+            final PeerReports reports,
             final StateComparison states,
             final OriginSearch originSearch,
             final CommandVersions commandVersions,
             final AddressExchange addresses) {
         this.raft = raft;
-        this.recovery = recovery;
-        this.peerIndexes = peerIndexes;
+        this.transport = transport;
+        this.reports = reports;
         this.states = states;
         this.originSearch = originSearch;
         this.commandVersions = commandVersions;
         this.addresses = addresses;
     }
 
-    /**
-     * Removes the mark of a loss as soon as this node may vote. Called before the core sends messages. The leader may learn from them that
-     * this node has all entries. The cluster may then need its vote, even after a crash.
-     */
-    void noteVoting() {
-        recovery.noteVoting(raft.status().mayVote());
-    }
-
-    /** Called after membership entries and snapshots were applied. */
-    void noteMembers() {
-        peerIndexes.noteMembers();
+    /** Opens and closes connections, and sends what waits for them. */
+    int doWork(final long nowNs) {
+        return transport.doWork(nowNs);
     }
 
     void tick() {
         final long durablyCommittedIndex =
                 Math.min(raft.commitIndex(), raft.status().persistedIndex());
-        peerIndexes.tick(durablyCommittedIndex);
+        reports.tick(durablyCommittedIndex);
         originSearch.tick();
         commandVersions.tick();
         states.tick();
         addresses.tick();
-    }
-
-    /** Returns the origin of this node's log, 0 if it has none yet. */
-    long originNumber() {
-        return originSearch.number();
     }
 }

@@ -264,7 +264,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      *     leader could then never be sure of its leadership
      */
     public void addLeadershipListener(final LeadershipListener listener) {
-        parts.consensusAgent().leadership().add(listener);
+        parts.leadership().add(listener);
     }
 
     /**

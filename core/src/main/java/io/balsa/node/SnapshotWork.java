@@ -42,7 +42,6 @@ final class SnapshotWork {
     private final SnapshotKeeper keeper;
     private final SnapshotRequests requests;
     private final LogOrigin origin;
-    private final PeerOrigins peerOrigins;
     private final Agent agent;
     private final ParkingIdle idleStrategy;
 
@@ -52,13 +51,11 @@ final class SnapshotWork {
             final NanoClock clock,
             final NodeRecovery recovery,
             final LogOrigin origin,
-            final PeerOrigins peerOrigins,
             final Raft raft,
             final ApplyAgent apply,
             final EgressRing egress,
             final Runnable wakeConsensus) {
         this.origin = origin;
-        this.peerOrigins = peerOrigins;
         final SnapshotStore store = recovery.snapshots();
         final SnapshotRing in = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
         final SnapshotRing out = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
@@ -90,11 +87,19 @@ final class SnapshotWork {
         return exchange;
     }
 
-    /** Sets the connection to other nodes. Called before the first duty cycle. */
-    void connect(final SnapshotPublisher peers) {
+    /**
+     * Sets the connection to other nodes. Called before the first duty cycle.
+     *
+     * @param onMembership called when a received snapshot may have changed the membership
+     */
+    void connect(final SnapshotPublisher peers, final PeerOrigins peerOrigins, final Runnable onMembership) {
         exchange.connect(
                 peers,
-                keeper::install,
+                file -> {
+                    final SnapshotKeeper.Installation installation = keeper.install(file);
+                    onMembership.run();
+                    return installation;
+                },
                 () -> want(0),
                 leaderId -> origin.onSnapshotAwaited(peerOrigins.committedOriginOf(leaderId)),
                 memberId -> origin.isOtherThanAwaited(peerOrigins.committedOriginOf(memberId)));

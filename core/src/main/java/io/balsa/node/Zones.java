@@ -17,7 +17,6 @@ final class Zones {
     private final Raft raft;
     private final int ownZone;
     private final Int2IntHashMap zoneById = new Int2IntHashMap(0);
-    private Membership membership = Membership.NONE;
 
     Zones(final NodeConfig config, final Raft raft) {
         this.raft = raft;
@@ -26,7 +25,7 @@ final class Zones {
     }
 
     /** Returns the zone of a node with these settings, 0 for none. Releases with an older peer protocol have no zones. */
-    static int of(final NodeConfig config) {
+    private static int of(final NodeConfig config) {
         return PartSettings.versions(config).contain(ProtocolVersions.ZONES) ? config.getInt(NodeSetting.ZONE) : 0;
     }
 
@@ -44,15 +43,9 @@ final class Zones {
         update();
     }
 
-    /** Called after each cycle, because the core accepts the zone of a node only after it has become a member. */
-    void noteMembers() {
-        if (!membership.equals(raft.membership())) {
-            update();
-        }
-    }
-
-    private void update() {
-        membership = raft.membership();
+    /** Passes the known zones to the core. Called after each change of the membership, because the core accepts only the zones of members. */
+    void update() {
+        final Membership membership = raft.membership();
         for (int slot = 0; slot < membership.memberCount(); slot++) {
             final int zone = zoneById.get(membership.memberAt(slot));
             if (zone != raft.status().zoneAt(slot)) {

@@ -81,8 +81,8 @@
  * <ul>
  *   <li>{@code NodeRecovery} stores a mark in the data directory, so that the restriction survives a restart. After a repair, the mark is
  *       already there.
- *   <li>{@code PeerIndexes} stores how much of the log each other member has had, and reports it to that member on each new connection,
- *       before it can ask for a vote.
+ *   <li>{@code PeerIndexes} stores how much of the log each other member has had. {@code PeerReports} tells that member on each new
+ *       connection, before it can ask for a vote.
  *   <li>{@code FirstElection} gives the other members time to connect before a node without data starts an election. In a cluster that grew,
  *       nodes with emptied disks can be a majority of the first members.
  * </ul>

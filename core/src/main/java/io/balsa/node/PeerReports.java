@@ -1,0 +1,175 @@
+package io.balsa.node;
+
+import io.balsa.consensus.Raft;
+import io.balsa.log.SyncPolicy;
+import io.balsa.network.IndexReportHandler;
+import io.balsa.network.PeerOrigins;
+import io.balsa.network.PeerPublisher;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends and receives the report with which each connection between two members begins. It contains:
+ *
+ * <ul>
+ *   <li>the zone of the sender, see {@link Zones}
+ *   <li>how much of the log the sender has, which the receiver stores in its {@link PeerIndexes}
+ *   <li>how much of the log the receiver has had, so that it can detect a loss before any node asks for its vote: {@link Raft#onRecalled}
+ *   <li>the newest command version that the sender can apply, see {@link CommandVersions}
+ * </ul>
+ *
+ * <p>A node repeats its report once per minimum election timeout if it has more of the log. Zone and command version are not stored, because the
+ * member may return with other settings or another build.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class PeerReports implements IndexReportHandler {
+    /** Value for a connected peer that was not informed yet. */
+    private static final long UNTOLD = -1;
+    /** Command version of a connected peer that has not reported one yet. */
+    private static final int UNHEARD = -1;
+
+    /** What this node and another one have reported on their current connection. */
+    private static final class Peer {
+        private final int nodeId;
+        private final PeerIndexes.HeldIndex held;
+        private long heardIndex;
+        private int commandVersion = UNHEARD;
+        private long toldIndex;
+
+        Peer(final PeerIndexes.HeldIndex held) {
+            nodeId = held.nodeId();
+            this.held = held;
+        }
+    }
+
+    private final Raft raft;
+    private final PeerOrigins origins;
+    private final PeerIndexes indexes;
+    private final Zones zones;
+    private final int ownCommandVersion;
+    private final int ticksBetween;
+    /**
+     * Whether this node reports how much of the log it has. A node that does not wait for syncs may lose entries in a power cut, so it
+     * reports nothing.
+     */
+    private final boolean promises;
+
+    private Peer[] known;
+    private @Nullable PeerPublisher peers;
+    private long ownIndex;
+    private long ticks;
+
+    /** @param commandVersion newest version that this node can apply */
+    PeerReports(
+            final NodeConfig config,
+            final Raft raft,
+            final PeerOrigins origins,
+            final PeerIndexes indexes,
+            final Zones zones,
+            final int commandVersion) {
+        this.raft = raft;
+        this.origins = origins;
+        this.indexes = indexes;
+        this.zones = zones;
+        ownCommandVersion = commandVersion;
+        ticksBetween = config.getInt(NodeSetting.ELECTION_TICKS);
+        promises = config.syncPolicy() != SyncPolicy.NEVER;
+        known = indexes.all().map(Peer::new).toArray(Peer[]::new);
+    }
+
+    /** Sets the connection to the other nodes. Called before the first duty cycle. */
+    void connect(final PeerPublisher newPeers) {
+        peers = newPeers;
+    }
+
+    /** Handles a tick. The log of this node is durable and committed up to the given index. */
+    void tick(final long durablyCommittedIndex) {
+        ownIndex = promises ? durablyCommittedIndex : 0;
+        ticks++;
+        final boolean isDue = ticks % ticksBetween == 0;
+        for (final Peer peer : known) {
+            remember(peer);
+            if (peer.toldIndex == UNTOLD || (isDue && peer.toldIndex < ownIndex)) {
+                tell(peer);
+            } else if (isDue) {
+                // No commit may be possible until the peer knows the zone, so a lost message must not be final.
+                tellZone(peer);
+            }
+        }
+    }
+
+    @Override
+    public void onPeerConnected(final int peerId) {
+        Peer peer = peer(peerId);
+        if (peer == null) {
+            peer = new Peer(indexes.add(peerId));
+            known = Arrays.copyOf(known, known.length + 1);
+            known[known.length - 1] = peer;
+        }
+        peer.toldIndex = UNTOLD;
+        peer.heardIndex = 0;
+        peer.commandVersion = UNHEARD;
+        zones.set(peerId, 0);
+        tell(peer);
+    }
+
+    private void tell(final Peer peer) {
+        if (peers != null
+                && tellZone(peer)
+                && peers.sendIndexReport(peer.nodeId, ownIndex, peer.held.get(), ownCommandVersion)) {
+            peer.toldIndex = ownIndex;
+        }
+    }
+
+    private boolean tellZone(final Peer peer) {
+        return zones.own() == 0 || (peers != null && peers.sendZone(peer.nodeId, zones.own()));
+    }
+
+    /** Returns the newest command version that a peer can apply. Negative if it has not reported one on the current connection. */
+    int commandVersionOf(final int peerId) {
+        final Peer peer = peer(peerId);
+        return peer == null ? UNHEARD : peer.commandVersion;
+    }
+
+    /** Returns whether a peer has reported its newest command version on the current connection. */
+    boolean hasHeardFrom(final int peerId) {
+        return commandVersionOf(peerId) != UNHEARD;
+    }
+
+    @Override
+    public void onZone(final int from, final int zone) {
+        zones.set(from, zone);
+    }
+
+    @Override
+    public void onIndexReport(
+            final int from, final long heldIndex, final long rememberedIndex, final int commandVersion) {
+        final Peer peer = peer(from);
+        if (peer != null) {
+            peer.commandVersion = commandVersion;
+            peer.heardIndex = heldIndex;
+            remember(peer);
+        }
+        raft.onRecalled(rememberedIndex);
+    }
+
+    /**
+     * Stores the reported index, but only if the peer has the same log. A node without a log may hear about another log that it will never
+     * get. The index in that log has no meaning here.
+     */
+    private void remember(final Peer peer) {
+        if (peer.heardIndex > peer.held.get() && origins.isSame(peer.nodeId)) {
+            peer.held.set(peer.heardIndex);
+        }
+    }
+
+    private @Nullable Peer peer(final int peerId) {
+        for (final Peer peer : known) {
+            if (peer.nodeId == peerId) {
+                return peer;
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,56 @@
+package io.balsa.node;
+
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftOutput;
+
+/**
+ * Gives the consensus core its time, and drains it. Some work must be done before the core sends any message, see {@link #drain}.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class RaftDriver {
+    private final Raft raft;
+    private final RaftOutput output;
+    private final LeadershipNotice leadership;
+    private final RaftStorage storage;
+
+    RaftDriver(final Raft raft, final RaftOutput output, final LeadershipNotice leadership, final RaftStorage storage) {
+        this.raft = raft;
+        this.output = output;
+        this.leadership = leadership;
+        this.storage = storage;
+    }
+
+    /**
+     * Handles a tick. A leader also counts the ticks that it missed, up to the next heartbeat. Otherwise, its heartbeats would be late when
+     * cycles are long, or after a pause.
+     */
+    void tick(final long nowNs, final long missedTicks) {
+        raft.onClock(nowNs);
+        raft.tick();
+        final long untilHeartbeat = raft.status().config().heartbeatTicks() - 1;
+        for (long missed = Math.min(missedTicks, untilHeartbeat); missed > 0 && raft.isLeader(); missed--) {
+            raft.tick();
+        }
+    }
+
+    /**
+     * Executes the outputs of the core, and returns the amount of work. Two steps come first:
+     *
+     * <ul>
+     *   <li>Listeners learn that this node may lose leadership, because a message may help to elect another node.
+     *   <li>The mark of a loss is removed if this node may vote again. The leader may learn from a message that this node has all entries. The
+     *       cluster may then need its vote, even after a crash.
+     * </ul>
+     */
+    int drain(final long nowNs) {
+        leadership.update(nowNs);
+        storage.noteVoting(raft.status().mayVote());
+        return raft.drain(output) ? 1 : 0;
+    }
+
+    /** Notifies the listeners that this node is not the leader any more. */
+    void close() {
+        leadership.close();
+    }
+}

@@ -1,0 +1,76 @@
+package io.balsa.node;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
+import io.balsa.codec.TermStart;
+import io.balsa.log.LogOrigin;
+import io.balsa.log.LogStore;
+import io.balsa.log.LogSyncAgent;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Writes what the consensus core wants on disk: term and vote, the entries that it creates itself, and the mark of lost entries.
+ * {@link DiskWork} starts the requested syncs, and reports their end to the core.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class RaftStorage {
+    private static final UnsafeBuffer EMPTY = new UnsafeBuffer(0, 0);
+
+    private final UnsafeBuffer termStart = new UnsafeBuffer(new byte[TermStart.LENGTH]);
+    private final NodeRecovery recovery;
+    private final LogStore log;
+    private final LogOrigin origin;
+    private final LogSyncAgent sync;
+
+    RaftStorage(final NodeRecovery recovery, final LogOrigin origin, final LogSyncAgent sync) {
+        this.recovery = recovery;
+        log = recovery.log();
+        this.origin = origin;
+        this.sync = sync;
+    }
+
+    LogStore log() {
+        return log;
+    }
+
+    /** Stores term and vote, and requests their sync. */
+    void storeHardState(final long sequence, final long term, final int votedFor) {
+        recovery.hardState().store(term, votedFor);
+        sync.request(sequence);
+    }
+
+    /** Appends the first entry of a term, which contains the origin of a new log. */
+    void appendTermStart(final long index, final long term) {
+        // If the disks of the other nodes are full, they accept this entry only if it is empty. OriginSearch then
+        // writes the origin later.
+        final boolean hasRoom = origin.get().isKnown() || log.canTake(EntryFrame.alignedLength(TermStart.LENGTH));
+        final int length = hasRoom ? origin.onTermStart(index, term, termStart) : 0;
+        log.append(index, term, EntryType.NO_OP, termStart, 0, length);
+    }
+
+    /** Appends the entry that ends a joint membership. */
+    void appendLeaveJoint(final long index, final long term) {
+        log.append(index, term, EntryType.MEMBERSHIP, EMPTY, 0, 0);
+    }
+
+    /** Requests a sync of all entries that were appended. */
+    void requestSync(final long sequence) {
+        sync.request(sequence);
+    }
+
+    /** Makes the origin of the log final when its entry is committed. This must happen before later entries are applied and answered. */
+    void noteCommit(final long commitIndex) {
+        origin.onCommit(commitIndex);
+    }
+
+    /** See {@link NodeRecovery#noteLoss}. */
+    void noteLoss(final long index) {
+        recovery.noteLoss(index);
+    }
+
+    /** See {@link NodeRecovery#noteVoting}. */
+    void noteVoting(final boolean mayVote) {
+        recovery.noteVoting(mayVote);
+    }
+}

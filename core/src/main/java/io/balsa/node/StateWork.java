@@ -1,0 +1,55 @@
+package io.balsa.node;
+
+import io.balsa.statemachine.ApplyAgent;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * The work on the replicated state, as the duty cycle sees it: entries are applied, queries are executed, and snapshots are taken and installed.
+ *
+ * <p>This work has a time limit. If cycles were longer than a tick, heartbeats would be late, and a leader would notice too late that its lease
+ * has ended.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class StateWork {
+    /**
+     * Entries, queries, local queries and events have a time limit each. A batch may take twice its limit, because the clock is not read
+     * after each item.
+     */
+    private static final int LIMITS_PER_CYCLE = 8;
+
+    private final ApplyAgent apply;
+    private final SnapshotWork snapshots;
+    private final StageRecorder stageTimes;
+
+    StateWork(
+            final NodeConfig config,
+            final NanoClock clock,
+            final ApplyAgent apply,
+            final SnapshotWork snapshots,
+            final StageRecorder stageTimes) {
+        this.apply = apply;
+        this.snapshots = snapshots;
+        this.stageTimes = stageTimes;
+        apply.limitTime(clock, LeadershipNotice.tickNs(config) / LIMITS_PER_CYCLE);
+    }
+
+    /** Returns whether the snapshot thread has results. */
+    boolean isPending() {
+        return snapshots.isPending();
+    }
+
+    int doWork() {
+        final int applied = apply.doWork();
+        stageTimes.reach(CommandStage.APPLIED, apply.appliedIndex());
+        return applied + snapshots.doWork();
+    }
+
+    void tick() {
+        snapshots.tick();
+    }
+
+    long appliedIndex() {
+        return apply.appliedIndex();
+    }
+}
