@@ -243,7 +243,7 @@
             <include>io/balsa/monitoring/Metric.java</include>
             <include>io/balsa/monitoring/MonitoringPort.java</include>
             <include>io/balsa/monitoring/TimeDistribution.java</include>
-            <include>io/balsa/node/ArchiveBackup.java</include>
+            <include>io/balsa/backup/ArchiveBackup.java</include>
             <include>io/balsa/node/ChangeException.java</include>
             <include>io/balsa/node/CommandStage.java</include>
             <include>io/balsa/node/FatalErrorPolicy.java</include>
@@ -253,7 +253,7 @@
             <include>io/balsa/node/NodeRestore.java</include>
             <include>io/balsa/node/NodeSetting.java</include>
             <include>io/balsa/node/NodeStatus.java</include>
-            <include>io/balsa/node/OfflineBackup.java</include>
+            <include>io/balsa/backup/OfflineBackup.java</include>
             <include>io/balsa/node/RaftNode.java</include>
             <include>io/balsa/node/ThreadingMode.java</include>
             <include>io/balsa/snapshot/SnapshotSink.java</include>

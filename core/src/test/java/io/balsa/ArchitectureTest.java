@@ -50,6 +50,7 @@ class ArchitectureTest {
 
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
             entry("archive", List.of("codec", "disk", "log", "snapshot")),
+            entry("backup", List.of("archive", "client", "codec", "consensus", "disk", "log", "node", "snapshot", "statemachine")),
             entry("client", List.of("codec", "link", "monitoring", "tls")),
             entry("codec", List.of("consensus")),
             entry("consensus", List.of()),
@@ -82,6 +83,7 @@ class ArchitectureTest {
                     "kv",
                     List.of(
                             "archive",
+                            "backup",
                             "client",
                             "codec",
                             "consensus",
@@ -159,6 +161,12 @@ class ArchitectureTest {
     @Test
     void shouldHaveNoCyclesInsideConsensus() {
         check(slices().matching("io.balsa.consensus.(*)..").should().beFreeOfCycles());
+    }
+
+    /** {@code node} builds its subpackages, and gives them all that they need. */
+    @Test
+    void shouldNotUseTheNodeInItsSubpackages() {
+        check(noClasses().that().resideInAPackage("io.balsa.node.*").should().dependOnClassesThat().resideInAPackage("io.balsa.node"));
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A store that reports who changes a key, for {@link io.balsa.node.LogHistory}. It looks at the key after each command. So it also reports
+ * A store that reports who changes a key, for {@link io.balsa.backup.LogHistory}. It looks at the key after each command. So it also reports
  * transactions and leases, and never a command that was rejected or repeated.
  *
  * <p>Threading: one thread.

@@ -16,6 +16,7 @@ import io.balsa.gateway.CommandOrder;
 import io.balsa.log.LogStore;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
+import io.balsa.node.snapshot.SnapshotRequests;
 import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.ReadQueue;
 import java.nio.ByteOrder;

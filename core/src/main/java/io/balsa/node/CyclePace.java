@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.node.events.FlightEvents;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;

@@ -3,6 +3,7 @@ package io.balsa.node;
 import io.balsa.consensus.Raft;
 import io.balsa.disk.StorageException;
 import io.balsa.log.LogSyncAgent;
+import io.balsa.node.events.FlightEvents;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;

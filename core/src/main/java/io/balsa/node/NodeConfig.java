@@ -365,7 +365,7 @@ public final class NodeConfig {
             return this;
         }
 
-        /** Sets the directory for the archive of the log, which {@link ArchiveBackup} reads. The node does not create it. */
+        /** Sets the directory for the archive of the log, which {@link io.balsa.backup.ArchiveBackup} reads. The node does not create it. */
         public Builder archiveDirectory(final Path path) {
             archiveDirectory = path;
             return this;

@@ -1,9 +1,12 @@
 package io.balsa.node;
 
+import static io.balsa.node.events.EventLog.log;
+
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.StorageException;
 import io.balsa.log.CutTail;
+import io.balsa.node.events.FlightEvents;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotId;
 import java.io.IOException;
@@ -17,14 +20,7 @@ import org.jspecify.annotations.Nullable;
  * never on the commit path.
  */
 final class NodeEvents {
-    private static final System.Logger LOG = System.getLogger("io.balsa.node");
-
     private NodeEvents() {}
-
-    /** Logs an event. Converts its values to text first, because the logger would write numbers in the language of the user. */
-    private static void log(final System.Logger.Level level, final String format, final @Nullable Object... values) {
-        LOG.log(level, format, Stream.of(values).map(String::valueOf).toArray());
-    }
 
     static void recovered(final NodeConfig config, final long term, final long firstIndex, final long lastIndex) {
         log(
@@ -104,122 +100,12 @@ final class NodeEvents {
                 targetId);
     }
 
-    static void snapshotTaken(final int nodeId, final SnapshotFile file) {
-        FlightEvents.snapshot(nodeId, "written", file.head().index(), file.length());
-        log(
-                System.Logger.Level.INFO,
-                "node {0} took a snapshot: index={1}, bytes={2}, file={3}",
-                nodeId,
-                file.head().index(),
-                file.length(),
-                file.path());
-    }
-
-    static void snapshotUnsupported(final int nodeId) {
-        log(
-                System.Logger.Level.WARNING,
-                "node {0} takes no snapshots, because its state machine does not support them: the log grows, and"
-                        + " there are no backups",
-                nodeId);
-    }
-
-    static void snapshotFailed(final int nodeId, final long index, final Exception reason) {
-        log(
-                System.Logger.Level.WARNING,
-                "node {0} could not take a snapshot, and keeps the previous one: index={1}, reason={2}",
-                nodeId,
-                index,
-                reason);
-    }
-
-    static void snapshotDamaged(final int nodeId, final StorageException damage) {
-        log(
-                System.Logger.Level.WARNING,
-                "node {0} found damage in a snapshot, and replaces it with a new one: {1}",
-                nodeId,
-                damage.finding());
-    }
-
     static void snapshotSetAside(final int nodeId, final StorageException damage) {
         log(
                 System.Logger.Level.WARNING,
                 "node {0} continues without a damaged snapshot and has renamed it to .damaged: {1}",
                 nodeId,
                 damage.finding());
-    }
-
-    static void snapshotBegins(final int nodeId, final int from, final SnapshotId id, final int firstPart) {
-        log(
-                System.Logger.Level.INFO,
-                "node {0} receives a snapshot: from={1}, index={2}, bytes={3}, first missing part={4}",
-                nodeId,
-                from,
-                id.index(),
-                id.length(),
-                firstPart);
-    }
-
-    static void snapshotReceived(final int nodeId, final SnapshotId id) {
-        FlightEvents.snapshot(nodeId, "received", id.index(), id.length());
-        log(
-                System.Logger.Level.INFO,
-                "node {0} received the snapshot: index={1}, bytes={2}",
-                nodeId,
-                id.index(),
-                id.length());
-    }
-
-    static void snapshotPartRefused(
-            final int nodeId, final int from, final SnapshotId id, final int part, final String reason) {
-        log(
-                System.Logger.Level.WARNING,
-                "node {0} rejected a part of a snapshot and asks another member: from={1}, index={2},"
-                        + " part={3}, reason={4}",
-                nodeId,
-                from,
-                id.index(),
-                part,
-                reason);
-    }
-
-    static void snapshotGivenUp(final int nodeId, final SnapshotId id, final String reason) {
-        log(
-                System.Logger.Level.WARNING,
-                "node {0} stopped receiving a snapshot, and the leader will offer one again: index={1},"
-                        + " reason={2}",
-                nodeId,
-                id.index(),
-                reason);
-    }
-
-    static void snapshotRefused(final int nodeId, final long index, final String reason) {
-        log(
-                System.Logger.Level.WARNING,
-                "node {0} cannot install the received snapshot yet, and will try again: index={1}, reason={2}",
-                nodeId,
-                index,
-                reason);
-    }
-
-    static void snapshotWithheld(final int nodeId, final int peerId, final int commandVersion) {
-        log(
-                System.Logger.Level.WARNING,
-                "node {0} sends no snapshot to a member that is too old to read it: peer={1}, version of"
-                        + " commands={2}; start that node with the release that the others run, and without"
-                        + " peer.version",
-                nodeId,
-                peerId,
-                commandVersion);
-    }
-
-    static void snapshotInstalled(final int nodeId, final SnapshotFile file) {
-        FlightEvents.snapshot(nodeId, "installed", file.head().index(), file.length());
-        log(
-                System.Logger.Level.INFO,
-                "node {0} installed a snapshot: index={1}, term={2}",
-                nodeId,
-                file.head().index(),
-                file.head().term());
     }
 
     static void membershipChanged(final int nodeId, final long index, final Membership membership) {

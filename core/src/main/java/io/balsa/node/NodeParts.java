@@ -25,6 +25,7 @@ import io.balsa.network.PeerOrigins;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.SnapshotPublisher;
 import io.balsa.network.Transport;
+import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.ReadQueue;
 import io.balsa.statemachine.SessionTable;
@@ -248,11 +249,12 @@ final class NodeParts implements AutoCloseable {
 
     private SnapshotWork snapshotWork(final Environment environment, final EgressRing egress) {
         return new SnapshotWork(
-                config,
+                PartSettings.snapshotPolicy(config),
                 addresses::nodeIds,
                 environment.clock(),
-                recovery,
+                recovery.log(),
                 origin,
+                recovery.snapshots(),
                 raft,
                 apply,
                 egress,
@@ -353,7 +355,7 @@ final class NodeParts implements AutoCloseable {
         final OutputRouter router = new OutputRouter(
                 transport,
                 // Longer messages could block a follower whose log cannot grow.
-                Math.min(config.getInt(NodeSetting.APPEND_MAX_BYTES), SnapshotKeeper.leastRoomBytes(config)),
+                Math.min(config.getInt(NodeSetting.APPEND_MAX_BYTES), PartSettings.leastRoomBytes(config)),
                 storage,
                 apply,
                 reads,

@@ -8,6 +8,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.log.LogSyncAgent;
 import io.balsa.log.LogUsage;
 import io.balsa.log.SegmentedLog;
+import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.StateMachine;
 import java.lang.management.GarbageCollectorMXBean;

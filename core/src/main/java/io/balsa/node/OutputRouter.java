@@ -12,6 +12,7 @@ import io.balsa.log.LogStore;
 import io.balsa.log.LogSyncAgent;
 import io.balsa.network.PeerPublisher;
 import io.balsa.network.Transport;
+import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.statemachine.ApplyAgent;
 import org.agrona.concurrent.UnsafeBuffer;
 

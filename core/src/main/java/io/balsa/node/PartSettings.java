@@ -5,6 +5,7 @@ import io.balsa.consensus.RaftConfig;
 import io.balsa.network.PeerPublisher;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.SnapshotPublisher;
+import io.balsa.node.snapshot.SnapshotPolicy;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.statemachine.SessionTable;
 import io.balsa.statemachine.StateMachine;
@@ -38,6 +39,31 @@ final class PartSettings {
     /** Returns the shortest time without a leader before a node starts an election. The longest is twice that. */
     static long electionTimeoutNs(final NodeConfig config) {
         return TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
+    }
+
+    /**
+     * Returns the room in a log that cannot grow, in bytes. With less room, the log counts as full, and the node makes it shorter. The longest
+     * command always fits, with its headers and the entry that sets the clock.
+     */
+    static int leastRoomBytes(final NodeConfig config) {
+        final int headersBytes = EntryFrame.MAX_PAYLOAD_LENGTH - EntryFrame.MAX_COMMAND_LENGTH;
+        return Math.max(
+                config.getInt(NodeSetting.SEGMENT_BYTES) / 4,
+                EntryFrame.alignedLength(config.getInt(NodeSetting.MAX_COMMAND_BYTES) + headersBytes));
+    }
+
+    static SnapshotPolicy snapshotPolicy(final NodeConfig config) {
+        return new SnapshotPolicy(
+                config.nodeId(),
+                config.get(NodeSetting.SNAPSHOT_ENTRIES),
+                config.get(NodeSetting.SNAPSHOT_LOG_BYTES),
+                config.get(NodeSetting.LOG_TAIL_ENTRIES),
+                config.getInt(NodeSetting.SEGMENT_BYTES),
+                leastRoomBytes(config),
+                config.get(NodeSetting.SNAPSHOT_WRITE_BYTES),
+                config.isOn(NodeSetting.SNAPSHOT_FROM_FOLLOWERS),
+                electionTimeoutNs(config),
+                config.getInt(NodeSetting.MAX_RESPONSE_BYTES));
     }
 
     static int maxMessageLength(final NodeConfig config) {

@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.statemachine.ApplyAgent;
 import org.agrona.concurrent.NanoClock;
 

@@ -8,6 +8,7 @@ import io.balsa.log.LogStore;
 import io.balsa.log.LogSyncAgent;
 import io.balsa.log.LogUsage;
 import io.balsa.monitoring.TimeDistribution;
+import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.statemachine.ApplyAgent;
 
 /**

@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.node.snapshot.SnapshotRequests;
 import io.balsa.statemachine.ReadQueue;
 
 /**

@@ -38,17 +38,11 @@
  *
  * <h2>Snapshots</h2>
  *
- * <p>A separate thread writes, sends, receives and loads snapshots; {@code SnapshotWork} shows both sides. The consensus thread only
- * creates a view of the state, which is cheap. It applies no entries while another state is loaded. If the node is elected during this
- * time, it accepts no commands and transfers leadership to another node as soon as possible ({@code ImpairedLeader}).
+ * <p>{@code io.balsa.node.snapshot} takes, transfers and installs snapshots. If the node is elected while it loads one, it accepts no commands
+ * and transfers leadership to another node as soon as possible ({@code ImpairedLeader}).
  *
- * <p>Each member takes its snapshots at different indexes than the others, with a limited speed. It keeps the log after its oldest
- * snapshot.
- *
- * <p>A client can request a snapshot that includes all earlier acknowledged commands ({@code SnapshotRequests}). This is a backup, and
- * {@link io.balsa.node.NodeRestore} creates the nodes of a new cluster from it. Without a running cluster,
- * {@link io.balsa.node.OfflineBackup} creates a backup from the data directories. With an {@code archive.dir}, {@code NodeArchive} keeps a
- * copy of the log, from which {@link io.balsa.node.ArchiveBackup} creates a backup of any moment.
+ * <p>A snapshot is also a backup, and {@link io.balsa.node.NodeRestore} creates the nodes of a new cluster from it. With an {@code archive.dir},
+ * {@code NodeArchive} keeps a copy of the log. {@code io.balsa.backup} creates backups from such an archive, or from data directories.
  *
  * <h2>Full disk</h2>
  *

@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.node.events.FlightEvents;
 import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.nio.file.Path;

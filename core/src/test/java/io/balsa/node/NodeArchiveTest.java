@@ -3,6 +3,8 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.backup.ArchiveBackup;
+import io.balsa.backup.ReplayedState;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.WatchedDisk;

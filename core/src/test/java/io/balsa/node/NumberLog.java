@@ -16,11 +16,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Counts how often each number was applied. Each command is a number, and its response is the number of applied commands. Numbers start at
  * 0 and must be below the capacity. Any other number stops the node.
  */
-final class NumberLog implements StateMachine {
+public final class NumberLog implements StateMachine {
     private final byte[] timesApplied;
     private final AtomicLong count = new AtomicLong();
 
-    NumberLog(final int capacity) {
+    public NumberLog(final int capacity) {
         timesApplied = new byte[capacity];
     }
 

@@ -1,11 +1,11 @@
 package io.balsa.kv.tools;
 
 import io.balsa.archive.ArchiveReport;
+import io.balsa.backup.ArchiveBackup;
+import io.balsa.backup.ReplayedState;
 import io.balsa.disk.Disk;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.node.ArchiveBackup;
 import io.balsa.node.NodeRestore;
-import io.balsa.node.ReplayedState;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

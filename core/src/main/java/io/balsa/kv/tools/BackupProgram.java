@@ -2,13 +2,13 @@ package io.balsa.kv.tools;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.archive.ArchiveReport;
+import io.balsa.backup.ArchiveBackup;
+import io.balsa.backup.OfflineBackup;
+import io.balsa.backup.ReplayedState;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.PathText;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.node.ArchiveBackup;
-import io.balsa.node.OfflineBackup;
-import io.balsa.node.ReplayedState;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;

@@ -2,10 +2,10 @@ package io.balsa.kv.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.balsa.backup.LogHistory;
 import io.balsa.disk.Disk;
 import io.balsa.kv.KvAudit;
 import io.balsa.kv.KvText;
-import io.balsa.node.LogHistory;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;

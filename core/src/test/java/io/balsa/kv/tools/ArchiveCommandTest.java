@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.archive.ArchiveSpan;
+import io.balsa.backup.ArchiveBackup;
 import io.balsa.client.ClientConfig;
 import io.balsa.disk.FileDisk;
 import io.balsa.example.ReplicatedCounter;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.node.ArchiveBackup;
 import io.balsa.node.Member;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;

@@ -1,0 +1,219 @@
+package io.balsa.backup;
+
+import io.balsa.archive.ArchiveCheck;
+import io.balsa.archive.ArchiveOwner;
+import io.balsa.archive.ArchiveReport;
+import io.balsa.archive.ArchiveSpan;
+import io.balsa.archive.TimeMark;
+import io.balsa.disk.Disk;
+import io.balsa.disk.StorageException;
+import io.balsa.disk.StorageIdentity;
+import io.balsa.node.NodeRestore;
+import io.balsa.statemachine.StateMachine;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.agrona.collections.MutableReference;
+
+/**
+ * Restores the state of a moment from an archive of the log, which is not changed. Nodes may be writing to it.
+ *
+ * <pre>{@code
+ * ArchiveBackup archive = ArchiveBackup.of(new FileDisk(), Path.of("/mnt/backup/balsa"), bytes -> {});
+ * try (ReplayedState state = archive.atTime(MyStateMachine::new, Instant.parse("2026-12-24T17:30:00Z"))) {
+ *     state.write(Path.of("backup"));
+ * }
+ * }</pre>
+ *
+ * <p>{@link NodeRestore} then creates the nodes of a new cluster from the backup.
+ *
+ * <p>Threading: one owner; blocks for the disk. Errors: {@link IllegalArgumentException} if the archive does not have the requested state,
+ * {@link StorageException} if it cannot be read, {@link io.balsa.statemachine.ApplyException} if the state machine fails.
+ */
+public final class ArchiveBackup {
+    private static final long NO_LIMIT = Long.MAX_VALUE;
+    /** A requested time is rejected if the archive knows the times of its writes less exactly than this. */
+    private static final long MOST_DOUBT_MS = 5_000;
+
+    private final Disk disk;
+    private final LongConsumer progress;
+    private final List<ArchiveReport> nodes;
+    private final List<Part> parts;
+
+    private ArchiveBackup(final Disk disk, final LongConsumer progress, final List<ArchiveReport> nodes) {
+        this.disk = disk;
+        this.progress = progress;
+        this.nodes = nodes;
+        parts = nodes.stream()
+                .flatMap(node -> node.spans().stream().map(span -> new Part(node, span)))
+                .toList();
+    }
+
+    /**
+     * Reads and checks all of an archive.
+     *
+     * @param archive the {@code archive.dir} of some nodes, or the folder of one node in it
+     * @param progress receives the number of bytes after each read
+     * @throws IllegalArgumentException if the directory contains no archive, or those of different logs
+     */
+    public static ArchiveBackup of(final Disk disk, final Path archive, final LongConsumer progress) {
+        final List<ArchiveReport> nodes = ArchiveCheck.of(disk, archive, progress);
+        final List<ArchiveReport> known =
+                nodes.stream().filter(node -> node.owner().clusterId() != 0).toList();
+        for (final ArchiveReport one : known) {
+            for (final ArchiveReport other : known) {
+                if (one.owner().differsFrom(other.owner())) {
+                    throw new IllegalArgumentException("the archive contains different logs: " + one.folder() + " has "
+                            + one.owner() + ", " + other.folder() + " has " + other.owner()
+                            + "; name the folder of one node");
+                }
+            }
+        }
+        return new ArchiveBackup(disk, progress, nodes);
+    }
+
+    /** Returns what the folder of each node contains. */
+    public List<ArchiveReport> nodes() {
+        return nodes;
+    }
+
+    /**
+     * Restores the state of a time. With a {@link io.balsa.statemachine.TimedStateMachine}, it has all commands that were acknowledged until then,
+     * and perhaps those of one more {@code timeStepMs}. With another state machine, it has no later command, but may lack those of the last
+     * moments before.
+     *
+     * @param stateMachines creates empty state machines, which are closed here or with the result
+     */
+    public ReplayedState atTime(final Supplier<? extends StateMachine> stateMachines, final Instant time) {
+        final long timeMs = time.toEpochMilli();
+        final Part part = find("time=" + time, span -> span.fromMs() <= timeMs && timeMs <= span.untilMs());
+        return replay(part, stateMachines, part.span().lastIndex(), timeMs);
+    }
+
+    /** Restores the state after the entry with an index. */
+    public ReplayedState atIndex(final Supplier<? extends StateMachine> stateMachines, final long index) {
+        final Part part = find("index=" + index, span -> span.firstIndex() <= index && index <= span.lastIndex());
+        return replay(part, stateMachines, index, NO_LIMIT);
+    }
+
+    /** Restores the newest state. It is rejected if damage or a gap hides a newer one. */
+    public ReplayedState newest(final Supplier<? extends StateMachine> stateMachines) {
+        final long index =
+                parts.stream().mapToLong(part -> part.span().lastIndex()).max().orElse(0);
+        for (final ArchiveReport node : nodes) {
+            if (node.highestIndex() > index) {
+                throw new StorageException("the newest entries in the archive are damaged or follow a gap:" + " folder="
+                        + node.folder() + "; " + choices());
+            }
+        }
+        return atIndex(stateMachines, index);
+    }
+
+    private Part find(final String wanted, final Predicate<ArchiveSpan> hasIt) {
+        return parts.stream()
+                .filter(part -> hasIt.test(part.span()))
+                .max(Comparator.comparingLong(part -> part.span().lastIndex()))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the archive does not have this state: " + wanted + "; " + choices()));
+    }
+
+    private String choices() {
+        return parts.isEmpty()
+                ? "it has no state yet, or all are damaged"
+                : "choose from "
+                        + parts.stream()
+                                .map(part -> part.span().toString())
+                                .distinct()
+                                .collect(Collectors.joining(", or from "));
+    }
+
+    private ReplayedState replay(
+            final Part part,
+            final Supplier<? extends StateMachine> stateMachines,
+            final long lastIndex,
+            final long lastMs) {
+        final LogReplay replay =
+                begin(part.span(), stateMachines, lastIndex, lastMs).orElseThrow(() -> tooEarly(lastMs));
+        try {
+            apply(part, replay, lastIndex, lastMs);
+            if (replay.appliedIndex() == 0) {
+                throw tooEarly(lastMs);
+            }
+            final ArchiveOwner owner = part.node().owner();
+            return new ReplayedState(disk, replay, new StorageIdentity(owner.clusterId(), 1, owner.origin()), progress);
+        } catch (final RuntimeException | Error e) {
+            replay.close();
+            throw e;
+        }
+    }
+
+    private static IllegalArgumentException tooEarly(final long timeMs) {
+        return new IllegalArgumentException("the archive begins after this time: time=" + Instant.ofEpochMilli(timeMs)
+                + "; choose a later time, or an index");
+    }
+
+    /** Loads the newest base that is not too new. Its own time counts, too, because the clocks of node and cluster may differ. */
+    private Optional<LogReplay> begin(
+            final ArchiveSpan span,
+            final Supplier<? extends StateMachine> stateMachines,
+            final long lastIndex,
+            final long lastMs) {
+        for (int i = span.bases().size() - 1; i >= 0; i--) {
+            final ArchiveSpan.Base base = span.bases().get(i);
+            final Path snapshot = base.snapshot();
+            if (base.index() <= lastIndex && base.timeMs() <= lastMs) {
+                final StateMachine machine = stateMachines.get();
+                final LogReplay replay =
+                        snapshot == null ? new LogReplay(machine) : LogReplay.of(disk, snapshot, machine);
+                if (replay.timeMs() <= lastMs) {
+                    return Optional.of(replay);
+                }
+                replay.close();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void apply(final Part part, final LogReplay replay, final long lastIndex, final long lastMs) {
+        final ReplayRange range = new ReplayRange(replay, lastIndex, lastMs);
+        // The times in the log are better than marks, and the same in the archives of all nodes.
+        final boolean usesMarks = replay.timeMs() == 0 && lastMs < part.span().firstClockMs();
+        final MutableReference<TimeMark> mark = new MutableReference<>(new TimeMark(0, 0));
+        ArchiveCheck.forEachEntry(
+                disk,
+                part.node().folder(),
+                replay.appliedIndex() + 1,
+                range::isWhole,
+                mark::set,
+                (index, term, type, buffer, offset, length) -> {
+                    if (usesMarks && range.wants(index) && mark.get().beforeMs() > lastMs) {
+                        requireKnownOrder(mark.get(), index, lastMs);
+                        range.end();
+                    }
+                    range.onEntry(index, term, type, buffer, offset, length);
+                });
+        if (!range.isWhole()) {
+            throw new StorageException("the archive has changed while it was read: folder="
+                    + part.node().folder() + ", missing index=" + (replay.appliedIndex() + 1)
+                    + "; a node may have deleted its oldest files, so try again, or use a copy of the archive");
+        }
+    }
+
+    private static void requireKnownOrder(final TimeMark mark, final long index, final long timeMs) {
+        if (timeMs - mark.afterMs() > MOST_DOUBT_MS) {
+            throw new IllegalArgumentException("the archive was behind at this time, so it does not know which entries"
+                    + " are earlier: time=" + Instant.ofEpochMilli(timeMs) + ", first uncertain index=" + index
+                    + "; name the folder of another node, or choose an index or a time from "
+                    + Instant.ofEpochMilli(mark.beforeMs()) + " on");
+        }
+    }
+
+    /** A span in the folder of a node. */
+    private record Part(ArchiveReport node, ArchiveSpan span) {}
+}

@@ -1,0 +1,187 @@
+package io.balsa.backup;
+
+import io.balsa.client.EgressRing;
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
+import io.balsa.disk.Disk;
+import io.balsa.log.EntryConsumer;
+import io.balsa.log.LogCursor;
+import io.balsa.node.NodeSetting;
+import io.balsa.snapshot.SnapshotHead;
+import io.balsa.snapshot.SnapshotReader;
+import io.balsa.statemachine.AppliedSnapshot;
+import io.balsa.statemachine.ApplyAgent;
+import io.balsa.statemachine.ReadQueue;
+import io.balsa.statemachine.SessionTable;
+import io.balsa.statemachine.StateMachine;
+import java.nio.file.Path;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies log entries to a state machine without a running node. The resulting state is the same as on the nodes.
+ *
+ * <p>Threading: one owner, which closes it together with the state machine. Errors: an {@link io.balsa.statemachine.ApplyException} if an
+ * entry cannot be applied.
+ */
+final class LogReplay implements EntryConsumer, AutoCloseable {
+    private final NextEntry entry = new NextEntry();
+    private final SessionTable sessions = new SessionTable(0);
+    private final ApplyAgent apply;
+    private long timeIndex;
+
+    LogReplay(final StateMachine stateMachine) {
+        apply = new ApplyAgent(
+                entry,
+                stateMachine,
+                sessions,
+                // The members of the old cluster are not part of a backup.
+                (index, buffer, offset, length) -> {},
+                new ReadQueue(ReadQueue.minCapacity(0), 0),
+                new EgressRing((int) NodeSetting.EGRESS_RING_BYTES.defaultValue()),
+                0,
+                1,
+                (int) NodeSetting.MAX_RESPONSE_BYTES.defaultValue());
+    }
+
+    /** Begins with the state in a snapshot. If that fails, closes the state machine. */
+    static LogReplay of(final Disk disk, final Path snapshot, final StateMachine stateMachine) {
+        final LogReplay replay = new LogReplay(stateMachine);
+        try (SnapshotReader reader = SnapshotReader.open(disk, snapshot)) {
+            replay.restore(reader);
+            return replay;
+        } catch (final RuntimeException | Error e) {
+            replay.close();
+            throw e;
+        }
+    }
+
+    /** Loads a snapshot. The next entry must be the one after it. */
+    void restore(final SnapshotReader snapshot) {
+        apply.restore(snapshot);
+    }
+
+    @Override
+    public void onEntry(
+            final long index,
+            final long term,
+            final int type,
+            final DirectBuffer buffer,
+            final int frameOffset,
+            final int payloadLength) {
+        entry.set(index, term, type, buffer, frameOffset + EntryFrame.HEADER_LENGTH, payloadLength);
+        timeIndex = type == EntryType.TIME ? index : timeIndex;
+        apply.onCommit(index);
+        while (apply.appliedIndex() < index) {
+            apply.doWork();
+        }
+    }
+
+    /** Returns the index of the last applied entry, 0 before the first one. */
+    long appliedIndex() {
+        return apply.appliedIndex();
+    }
+
+    /** Returns the term of the last applied entry, 0 before the first one. */
+    long appliedTerm() {
+        return apply.appliedTerm();
+    }
+
+    /** Returns the index of the last entry that has set the clock, 0 if none was replayed. */
+    long timeIndex() {
+        return timeIndex;
+    }
+
+    SessionTable sessions() {
+        return sessions;
+    }
+
+    /** Returns the time of the cluster in milliseconds since 1970, 0 if the state machine has not used the clock. */
+    long timeMs() {
+        return apply.timeMs();
+    }
+
+    /**
+     * Returns a view of the state, which a {@link io.balsa.statemachine.SnapshotAgent} can write, or null if the state machine does not support
+     * snapshots.
+     */
+    @Nullable
+    AppliedSnapshot beginSnapshot(final SnapshotHead head) {
+        return apply.beginSnapshot(head);
+    }
+
+    @Override
+    public void close() {
+        apply.onClose();
+    }
+
+    /** Passes one entry at a time to the agent. */
+    private static final class NextEntry implements LogCursor {
+        private boolean isNew;
+        private long index;
+        private long term;
+        private int type;
+        private DirectBuffer buffer = new UnsafeBuffer(0, 0);
+        private int payloadOffset;
+        private int payloadLength;
+
+        void set(
+                final long newIndex,
+                final long newTerm,
+                final int newType,
+                final DirectBuffer newBuffer,
+                final int newPayloadOffset,
+                final int newPayloadLength) {
+            index = newIndex;
+            term = newTerm;
+            type = newType;
+            buffer = newBuffer;
+            payloadOffset = newPayloadOffset;
+            payloadLength = newPayloadLength;
+            isNew = true;
+        }
+
+        @Override
+        public void seek(final long next) {
+            // The agent checks the index of each entry.
+        }
+
+        @Override
+        public boolean next(final long lastIndex) {
+            final boolean isNext = isNew;
+            isNew = false;
+            return isNext;
+        }
+
+        @Override
+        public long index() {
+            return index;
+        }
+
+        @Override
+        public long term() {
+            return term;
+        }
+
+        @Override
+        public int type() {
+            return type;
+        }
+
+        @Override
+        public DirectBuffer buffer() {
+            return buffer;
+        }
+
+        @Override
+        public int payloadOffset() {
+            return payloadOffset;
+        }
+
+        @Override
+        public int payloadLength() {
+            return payloadLength;
+        }
+    }
+}

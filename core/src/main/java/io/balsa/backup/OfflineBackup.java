@@ -1,0 +1,162 @@
+package io.balsa.backup;
+
+import io.balsa.disk.Disk;
+import io.balsa.disk.StorageException;
+import io.balsa.log.EntryConsumer;
+import io.balsa.log.LogSalvage;
+import io.balsa.node.NodeRestore;
+import io.balsa.snapshot.SnapshotCopy;
+import io.balsa.snapshot.SnapshotFile;
+import io.balsa.statemachine.StateMachine;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+/**
+ * Creates a backup from the data directories of nodes, without a running cluster. It contains the newest state after the loss of a majority,
+ * or an earlier state after a mistake. It joins the snapshots and logs of all directories, and applies the result to the state machine. The
+ * directories are not changed.
+ *
+ * <p>{@link NodeRestore} then creates the nodes of a new cluster from the backup.
+ *
+ * <p>Threading: one owner; blocks for the disk. Errors: {@link StorageException} if the directories cannot be read, {@link
+ * io.balsa.statemachine.ApplyException} if the state machine fails.
+ */
+public final class OfflineBackup {
+    private final Disk disk;
+    private final LongConsumer progress;
+    private final List<RemainingNode> nodes;
+    private final RemainingLog log;
+
+    private OfflineBackup(final Disk disk, final LongConsumer progress, final List<RemainingNode> nodes) {
+        this.disk = disk;
+        this.progress = progress;
+        this.nodes = nodes;
+        log = new RemainingLog(
+                disk,
+                nodes.stream().flatMap(node -> node.snapshots().stream()).toList(),
+                nodes.stream()
+                        .flatMap(node -> LogSalvage.runsOf(disk, node.directory(), progress).stream())
+                        .toList());
+    }
+
+    /**
+     * Reads the data directories.
+     *
+     * @param directories data directories of one or more nodes of a cluster; the more, the better
+     * @param progress receives the number of bytes after each read
+     * @throws IllegalArgumentException if the directories belong to different clusters, or to a cluster that was started twice
+     */
+    public static OfflineBackup of(final Disk disk, final List<Path> directories, final LongConsumer progress) {
+        if (directories.isEmpty()) {
+            throw new IllegalArgumentException("no data directory; name at least one");
+        }
+        return new OfflineBackup(
+                disk,
+                progress,
+                RemainingNode.sorted(directories.stream()
+                        .map(directory -> RemainingNode.read(disk, directory, progress))
+                        .toList()));
+    }
+
+    /** Returns the nodes, best first. */
+    public List<RemainingNode> nodes() {
+        return nodes;
+    }
+
+    /** Returns the index of the last entry that the directories can restore together, 0 for none. */
+    public long lastIndex() {
+        return log.lastIndex();
+    }
+
+    /**
+     * Returns the highest index that a member is known to have had. If this is more than {@link #lastIndex}, entries are missing that may have
+     * been acknowledged. Members whose directories are lost may have had even more.
+     */
+    public long highestIndex() {
+        return nodes.stream().mapToLong(RemainingNode::highestIndex).reduce(lastIndex(), Math::max);
+    }
+
+    /**
+     * Calls the consumer for each entry that a state lacks, if the entry is readable and may have been acknowledged. These are the entries after
+     * the requested index or time, and those after a missing part of the log.
+     */
+    public void forEachLeftOut(final ReplayedState state, final EntryConsumer consumer) {
+        log.forEachAfter(state.lastIndex(), () -> false, consumer);
+        log.forEachUnreachable(consumer);
+    }
+
+    /**
+     * Creates the backup: {@link #replay}, then {@link ReplayedState#write}.
+     *
+     * @param to path of the backup, which must not exist yet
+     */
+    public SnapshotFile create(
+            final Supplier<? extends StateMachine> stateMachines,
+            final long lastIndex,
+            final long lastMs,
+            final Path to) {
+        SnapshotCopy.requireFree(disk, to);
+        try (ReplayedState state = replay(stateMachines, lastIndex, lastMs)) {
+            return state.write(to);
+        }
+    }
+
+    /**
+     * Restores a state in memory.
+     *
+     * @param stateMachines creates empty state machines, which are closed here or with the result
+     * @param lastIndex last entry to apply; {@link Long#MAX_VALUE} for all
+     * @param lastMs applies no entry that the leader received later, in milliseconds since 1970; {@link Long#MAX_VALUE} for all
+     * @throws IllegalArgumentException if the nodes no longer have the state at this index or time
+     */
+    public ReplayedState replay(
+            final Supplier<? extends StateMachine> stateMachines, final long lastIndex, final long lastMs) {
+        final LogReplay replay = begin(stateMachines, lastIndex, lastMs);
+        try {
+            apply(replay, Math.min(lastIndex, log.lastIndex()), lastMs);
+            return new ReplayedState(disk, replay, nodes.get(0).identity(), progress);
+        } catch (final RuntimeException | Error e) {
+            replay.close();
+            throw e;
+        }
+    }
+
+    /** Loads the newest snapshot that is not too new, or begins with an empty state. */
+    private LogReplay begin(
+            final Supplier<? extends StateMachine> stateMachines, final long lastIndex, final long lastMs) {
+        for (final SnapshotFile snapshot : log.snapshots()) {
+            final long index = snapshot.head().index();
+            if (index == lastIndex || (index < lastIndex && index + 1 >= log.firstIndex())) {
+                final LogReplay replay = LogReplay.of(disk, snapshot.path(), stateMachines.get());
+                if (replay.timeMs() <= lastMs) {
+                    return replay;
+                }
+                replay.close();
+            }
+        }
+        if (log.firstIndex() > 1) {
+            throw new IllegalArgumentException("this state is no longer there: the log begins with index "
+                    + log.firstIndex() + "; use a later index or time, the archive, or an older backup");
+        }
+        return new LogReplay(stateMachines.get());
+    }
+
+    private void apply(final LogReplay replay, final long lastIndex, final long lastMs) {
+        final ReplayRange range = new ReplayRange(replay, lastIndex, lastMs);
+        log.forEachAfter(replay.appliedIndex(), range::isWhole, range);
+        if (!range.isWhole()) {
+            throw new StorageException("the log has changed while it was read: expected index=" + lastIndex
+                    + ", found index=" + replay.appliedIndex() + "; stop the nodes, and try again");
+        }
+        if (lastMs != Long.MAX_VALUE && replay.timeMs() == 0) {
+            throw new IllegalArgumentException("nothing to back up: the log contains no write with an earlier time"
+                    + "; give a later time, or an index");
+        }
+        if (replay.appliedIndex() == 0) {
+            throw new IllegalArgumentException("nothing to back up: the log is empty, or lacks the snapshot before"
+                    + " it: directory=" + nodes.get(0).directory());
+        }
+    }
+}

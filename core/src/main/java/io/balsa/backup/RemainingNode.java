@@ -1,0 +1,152 @@
+package io.balsa.backup;
+
+import io.balsa.disk.Disk;
+import io.balsa.disk.StorageException;
+import io.balsa.disk.StorageIdentity;
+import io.balsa.log.DirectoryInspection;
+import io.balsa.log.DirectoryInspector;
+import io.balsa.log.LogInspection;
+import io.balsa.log.NewestSnapshot;
+import io.balsa.log.Origin;
+import io.balsa.log.SegmentReport;
+import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotInspector;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongConsumer;
+
+/**
+ * What the data directory of a node still contains: snapshots, and the log up to the first damage after them. {@link OfflineBackup} joins
+ * the best parts of all nodes.
+ *
+ * <p>The order is that of elections: the higher term of the last entry wins, then the higher index. So if a majority of the members has
+ * remained, the first one has all acknowledged entries.
+ *
+ * @param directory the data directory
+ * @param identity the node that owns it
+ * @param origin number that identifies the log, 0 if not known
+ * @param snapshots the undamaged ones, newest first
+ * @param firstIndex index of the first entry in the log; without usable entries, that of the next one
+ * @param lastIndex index of the last entry that snapshots and log contain, 0 if there is none
+ * @param lastTerm term of that entry
+ * @param highestIndex highest index that this node or another member has had, as far as the directory shows
+ */
+public record RemainingNode(
+        Path directory,
+        StorageIdentity identity,
+        long origin,
+        List<SnapshotFile> snapshots,
+        long firstIndex,
+        long lastIndex,
+        long lastTerm,
+        long highestIndex)
+        implements Comparable<RemainingNode> {
+    private static final Comparator<RemainingNode> ORDER = Comparator.comparingLong(RemainingNode::lastTerm)
+            .thenComparingLong(RemainingNode::lastIndex)
+            .reversed();
+
+    /** Copies the list. */
+    public RemainingNode {
+        snapshots = List.copyOf(snapshots);
+    }
+
+    /**
+     * Reads a data directory without changes.
+     *
+     * @param progress receives the number of bytes after each read
+     * @throws StorageException if it is not the data directory of a node, or cannot be read
+     */
+    static RemainingNode read(final Disk disk, final Path directory, final LongConsumer progress) {
+        final StorageIdentity identity = DirectoryInspector.identityOf(disk, directory);
+        // The log is read first: a running node publishes a snapshot before it removes the entries that it contains.
+        final DirectoryInspection found = DirectoryInspector.inspect(
+                disk, directory, () -> newest(snapshots(disk, directory, identity, progress)), progress);
+        final List<SnapshotFile> snapshots = snapshots(disk, directory, identity, progress);
+        final NewestSnapshot newest = newest(snapshots);
+        final boolean isDamaged = found.log().firstDamaged() != null;
+        final LogInspection log = isDamaged ? DirectoryInspector.inspectBehind(disk, directory, newest) : found.log();
+        final boolean isConnected = newest.reaches(log.baseIndex());
+        // A received snapshot replaces a log with other entries, but the node may have stopped before that.
+        final boolean isContinued =
+                isConnected && DirectoryInspector.termAt(disk, log, newest.index()) == newest.term();
+        final LastEntry last = isContinued ? LastEntry.of(log) : new LastEntry(newest.index(), newest.term());
+        final long ownIndex = isDamaged || !isConnected
+                ? DirectoryInspector.highestIndex(disk, directory, found.log())
+                : Math.max(last.index(), found.mustCatchUpTo());
+        return new RemainingNode(
+                directory,
+                identity,
+                DirectoryInspector.originOf(disk, directory).number(),
+                snapshots,
+                (isContinued ? log.baseIndex() : newest.index()) + 1,
+                last.index(),
+                last.term(),
+                Math.max(ownIndex, DirectoryInspector.othersIndex(disk, directory)));
+    }
+
+    /** Returns the nodes in the order of this class, or throws if their logs do not belong together. */
+    static List<RemainingNode> sorted(final List<RemainingNode> nodes) {
+        final RemainingNode first = nodes.get(0);
+        for (final RemainingNode node : nodes) {
+            if (node.identity().clusterId() != first.identity().clusterId()) {
+                throw new IllegalArgumentException("the directories belong to different clusters: " + first.directory()
+                        + " to " + first.identity().clusterId() + ", " + node.directory() + " to "
+                        + node.identity().clusterId() + "; name only those of one cluster");
+            }
+        }
+        final List<RemainingNode> known =
+                nodes.stream().filter(node -> node.origin() != 0).toList();
+        for (final RemainingNode node : known) {
+            if (node.origin() != known.get(0).origin()) {
+                throw new IllegalArgumentException("the cluster was started twice, and the directories hold"
+                        + " different logs: " + known.get(0).directory() + " has origin "
+                        + Origin.text(known.get(0).origin()) + ", " + node.directory() + " has "
+                        + Origin.text(node.origin()) + "; name only those with the data to keep");
+            }
+        }
+        return nodes.stream().sorted().toList();
+    }
+
+    @Override
+    public int compareTo(final RemainingNode other) {
+        return ORDER.compare(this, other);
+    }
+
+    private static List<SnapshotFile> snapshots(
+            final Disk disk, final Path directory, final StorageIdentity identity, final LongConsumer progress) {
+        final List<SnapshotFile> whole = new ArrayList<>();
+        SnapshotInspector.inspect(disk, directory, identity, progress).stream()
+                .filter(report -> report.isWhole())
+                .forEach(report -> whole.add(0, Objects.requireNonNull(report.found())));
+        return whole;
+    }
+
+    /** Returns the last entry in the newest snapshot. */
+    NewestSnapshot newestSnapshot() {
+        return newest(snapshots);
+    }
+
+    /** Returns the last entry in the first of some snapshots. */
+    static NewestSnapshot newest(final List<SnapshotFile> snapshots) {
+        return snapshots.isEmpty()
+                ? NewestSnapshot.NONE
+                : new NewestSnapshot(
+                        snapshots.get(0).head().index(), snapshots.get(0).head().term());
+    }
+
+    /** The last usable entry of a log. */
+    private record LastEntry(long index, long term) {
+        static LastEntry of(final LogInspection log) {
+            LastEntry last = new LastEntry(log.baseIndex(), log.baseTerm());
+            for (final SegmentReport segment : log.usableSegments()) {
+                if (segment.lastTerm() > 0) {
+                    last = new LastEntry(segment.lastIndex(), segment.lastTerm());
+                }
+            }
+            return last;
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.balsa.backup;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
+import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
+import io.balsa.codec.sbe.entry.TimeEntryDecoder;
+import io.balsa.log.EntryConsumer;
+import org.agrona.DirectBuffer;
+
+/** Applies the entries of a log up to an index and a time. Ignores each entry that is not the next one. Threading: one owner. */
+final class ReplayRange implements EntryConsumer {
+    private final LogReplay replay;
+    private final long lastIndex;
+    private final long lastMs;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final TimeEntryDecoder time = new TimeEntryDecoder();
+    /** Whether the next entry is too late. */
+    private boolean isEnded;
+
+    /** @param lastMs the range ends before the first entry that sets the clock to a later time */
+    ReplayRange(final LogReplay replay, final long lastIndex, final long lastMs) {
+        this.replay = replay;
+        this.lastIndex = lastIndex;
+        this.lastMs = lastMs;
+    }
+
+    @Override
+    public void onEntry(
+            final long index,
+            final long term,
+            final int type,
+            final DirectBuffer buffer,
+            final int frameOffset,
+            final int payloadLength) {
+        if (!wants(index)) {
+            return;
+        }
+        if (type == EntryType.TIME) {
+            time.wrapAndApplyHeader(buffer, frameOffset + EntryFrame.HEADER_LENGTH, header);
+            isEnded = time.timeMs() > lastMs;
+        }
+        if (!isEnded) {
+            replay.onEntry(index, term, type, buffer, frameOffset, payloadLength);
+        }
+    }
+
+    /** Returns whether an entry is the next one of the range. */
+    boolean wants(final long index) {
+        return !isWhole() && index == replay.appliedIndex() + 1;
+    }
+
+    /** Ends the range before the next entry. */
+    void end() {
+        isEnded = true;
+    }
+
+    /** Returns whether no entry is missing. */
+    boolean isWhole() {
+        return isEnded || replay.appliedIndex() >= lastIndex;
+    }
+}

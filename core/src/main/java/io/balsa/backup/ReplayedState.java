@@ -1,0 +1,131 @@
+package io.balsa.backup;
+
+import io.balsa.consensus.membership.Membership;
+import io.balsa.disk.Disk;
+import io.balsa.disk.StorageException;
+import io.balsa.disk.StorageIdentity;
+import io.balsa.node.NodeRestore;
+import io.balsa.snapshot.SnapshotConfig;
+import io.balsa.snapshot.SnapshotCopy;
+import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotStore;
+import io.balsa.statemachine.AppliedSnapshot;
+import io.balsa.statemachine.SessionSummary;
+import io.balsa.statemachine.SnapshotAgent;
+import io.balsa.statemachine.SnapshotResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongConsumer;
+
+/**
+ * A state in memory that {@link OfflineBackup} or {@link ArchiveBackup} has replayed. The caller can examine it before it becomes a backup.
+ *
+ * <p>Threading: one owner, which closes it together with the state machine.
+ */
+public final class ReplayedState implements AutoCloseable {
+    private static final String UNFINISHED = ".replay";
+
+    private final Disk disk;
+    private final LogReplay replay;
+    private final StorageIdentity writer;
+    private final LongConsumer progress;
+
+    /** @param writer the node that the backup names as its writer */
+    ReplayedState(final Disk disk, final LogReplay replay, final StorageIdentity writer, final LongConsumer progress) {
+        this.disk = disk;
+        this.replay = replay;
+        this.writer = writer;
+        this.progress = progress;
+    }
+
+    /** Returns the index of the last entry in the state. */
+    public long lastIndex() {
+        return replay.appliedIndex();
+    }
+
+    /** Returns the time of that entry in milliseconds since 1970, 0 if the state machine has not used the clock. */
+    public long timeMs() {
+        return replay.timeMs();
+    }
+
+    /**
+     * Returns the index of the entry with this time, 0 if it was not replayed. The leader has received the later commands of the state within one
+     * {@link io.balsa.statemachine.TimedStateMachine#timeStepMs}.
+     */
+    public long timeIndex() {
+        return replay.timeIndex();
+    }
+
+    /** Returns the client sessions that are open in the state. */
+    public List<SessionSummary> sessions() {
+        return replay.sessions().summaries();
+    }
+
+    /**
+     * Writes the state as a backup, from which {@link NodeRestore} creates the nodes of a new cluster.
+     *
+     * @param to path of the backup, which must not exist yet
+     * @throws IllegalArgumentException if the state machine does not support snapshots
+     * @throws StorageException if the backup cannot be written
+     */
+    public SnapshotFile write(final Path to) {
+        final Path folder = to.resolveSibling(to.getFileName() + UNFINISHED);
+        if (disk.isTaken(folder)) {
+            throw new StorageException("an unfinished backup already exists: folder=" + folder
+                    + "; delete it unless another command is still writing it, or choose another name");
+        }
+        try {
+            try {
+                final SnapshotFile written = write(
+                        SnapshotStore.open(disk, folder, writer, SnapshotConfig.defaults(), SnapshotStore.NO_LOG));
+                SnapshotCopy.verify(disk, written.path(), progress);
+                SnapshotCopy.requireFree(disk, to);
+                disk.rename(written.path(), to);
+                disk.syncDirectory(Objects.requireNonNull(to.toAbsolutePath().getParent()));
+                return new SnapshotFile(to, written.head(), written.length());
+            } finally {
+                delete(folder);
+            }
+        } catch (final IOException e) {
+            throw StorageException.of("backup cannot be written", to, e);
+        }
+    }
+
+    private SnapshotFile write(final SnapshotStore store) throws IOException {
+        // A restored cluster gets other members, so the backup names only the node that the state comes from.
+        final AppliedSnapshot state = replay.beginSnapshot(
+                store.nextHead(replay.appliedIndex(), replay.appliedTerm(), Membership.ofVoters(writer.nodeId())));
+        if (state == null) {
+            throw new IllegalArgumentException("the state machine does not support snapshots, so it has no backups");
+        }
+        final SnapshotAgent agent = new SnapshotAgent(store, () -> {});
+        agent.offer(state);
+        SnapshotResult result = agent.poll();
+        while (result == null) {
+            agent.doWork();
+            result = agent.poll();
+        }
+        if (result.file() == null) {
+            throw new IOException("the state could not be written: cause=" + result.error(), result.error());
+        }
+        return result.file();
+    }
+
+    private void delete(final Path folder) throws IOException {
+        if (disk.isDirectory(folder)) {
+            for (final Path file : disk.list(folder)) {
+                delete(file);
+            }
+        }
+        if (disk.exists(folder)) {
+            disk.delete(folder);
+        }
+    }
+
+    @Override
+    public void close() {
+        replay.close();
+    }
+}

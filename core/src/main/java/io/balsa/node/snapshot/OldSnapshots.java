@@ -1,0 +1,64 @@
+package io.balsa.node.snapshot;
+
+import io.balsa.disk.StorageException;
+import io.balsa.snapshot.SnapshotStore;
+import java.io.IOException;
+import org.agrona.concurrent.Agent;
+
+/**
+ * Deletes all snapshots except the newest when the log or a new snapshot has no room. The log entries between them are then not needed either.
+ *
+ * <p>Threading: the consensus duty cycle calls {@link #giveUp}, and the snapshot thread {@link #doWork}, which may block for the disk.
+ */
+final class OldSnapshots implements Agent {
+    private final int nodeId;
+    private final SnapshotStore store;
+    private final Runnable wakeSnapshots;
+    private volatile boolean isAsked;
+    private volatile boolean isWorking;
+
+    /** @param wakeSnapshots wakes the snapshot thread */
+    OldSnapshots(final int nodeId, final SnapshotStore store, final Runnable wakeSnapshots) {
+        this.nodeId = nodeId;
+        this.store = store;
+        this.wakeSnapshots = wakeSnapshots;
+    }
+
+    /** Requests the deletion. */
+    void giveUp() {
+        isAsked = true;
+        wakeSnapshots.run();
+    }
+
+    /** Returns whether a requested deletion has not ended yet. It first reads the whole newest snapshot. */
+    boolean isBusy() {
+        return isAsked || isWorking;
+    }
+
+    @Override
+    public String roleName() {
+        return "old-snapshots";
+    }
+
+    @Override
+    public int doWork() {
+        if (!isAsked) {
+            return 0;
+        }
+        isWorking = true;
+        isAsked = false;
+        try {
+            store.keepOnlyNewest();
+        } catch (final StorageException e) {
+            if (e.isDamage()) {
+                SnapshotEvents.damaged(nodeId, e);
+            }
+        } catch (final IOException e) {
+            // The next snapshot deletes the remaining files.
+            return 1;
+        } finally {
+            isWorking = false;
+        }
+        return 1;
+    }
+}

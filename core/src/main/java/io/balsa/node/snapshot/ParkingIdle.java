@@ -1,0 +1,62 @@
+package io.balsa.node.snapshot;
+
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.IdleStrategy;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parks a thread until another thread wakes it. This is for threads that rarely have work and should not use a core while they wait.
+ *
+ * <p>Threading: one thread waits, and any thread may call {@link #wake} after it has published work. After each wake, the waiting thread
+ * checks for work at least once more. This is certain because it announces itself before it reads the signal, and the signal is set before
+ * the announcement is read.
+ */
+final class ParkingIdle implements IdleStrategy {
+    private static final long LONG_NS = 100_000_000L;
+    private static final long SHORT_NS = 1_000_000L;
+
+    private final BooleanSupplier waitsForTime;
+    private volatile boolean signalled;
+    private volatile @Nullable Thread parked;
+
+    /** @param waitsForTime returns whether work can become due by time; the thread then checks every millisecond */
+    ParkingIdle(final BooleanSupplier waitsForTime) {
+        this.waitsForTime = waitsForTime;
+    }
+
+    void wake() {
+        signalled = true;
+        final Thread thread = parked;
+        if (thread != null) {
+            LockSupport.unpark(thread);
+        }
+    }
+
+    @Override
+    public void idle(final int workCount) {
+        if (workCount == 0) {
+            idle();
+        }
+    }
+
+    @Override
+    public void idle() {
+        parked = Thread.currentThread();
+        if (!signalled) {
+            LockSupport.parkNanos(this, waitsForTime.getAsBoolean() ? SHORT_NS : LONG_NS);
+        }
+        parked = null;
+        signalled = false;
+    }
+
+    @Override
+    public void reset() {
+        // There is no state to reset.
+    }
+
+    @Override
+    public String alias() {
+        return "park-until-woken";
+    }
+}

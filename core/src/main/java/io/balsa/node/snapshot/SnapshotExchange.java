@@ -1,0 +1,297 @@
+package io.balsa.node.snapshot;
+
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.SnapshotVerdict;
+import io.balsa.network.ProtocolVersions;
+import io.balsa.network.SnapshotMessageHandler;
+import io.balsa.network.SnapshotPublisher;
+import io.balsa.node.snapshot.SnapshotKeeper.Installation;
+import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotId;
+import io.balsa.snapshot.SnapshotStore;
+import java.nio.ByteBuffer;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.IntHashSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes messages about snapshots between the core, the other nodes and the snapshot thread.
+ *
+ * <p>Offers and results go to the core. Requests for parts and the parts themselves go to {@link SnapshotTransfer} on the snapshot thread.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class SnapshotExchange implements SnapshotMessageHandler {
+    private static final int BATCH = 16;
+    /** Value for messages that do not refer to a snapshot. */
+    static final SnapshotId NO_SNAPSHOT = new SnapshotId(0, 0, 0, 0);
+
+    private final Raft raft;
+    private final SnapshotStore store;
+    private final SnapshotRing toTransfer;
+    private final SnapshotRing fromTransfer;
+    private final Runnable wakeTransfer;
+    private final SnapshotRing.Handler handler = this::onTransferMessage;
+
+    private @Nullable SnapshotPublisher peers;
+    private Function<SnapshotFile, Installation> installer = file -> Installation.DONE;
+    private Runnable onDamaged = () -> {};
+    private IntConsumer onAwaited = leaderId -> {};
+    private IntPredicate hasOtherLog = memberId -> false;
+    /** Connected members that get no snapshot, because they are too old. */
+    private final IntHashSet tooOldIds = new IntHashSet();
+
+    private long endedIndex;
+    private boolean endedWell;
+    private boolean isHeldUp;
+
+    SnapshotExchange(
+            final Raft raft,
+            final SnapshotStore store,
+            final SnapshotRing toTransfer,
+            final SnapshotRing fromTransfer,
+            final Runnable wakeTransfer) {
+        this.raft = raft;
+        this.store = store;
+        this.toTransfer = toTransfer;
+        this.fromTransfer = fromTransfer;
+        this.wakeTransfer = wakeTransfer;
+    }
+
+    /**
+     * Sets the publisher and the handlers, which are created later than this object.
+     *
+     * @param whenReceived installs a received snapshot
+     * @param whenDamaged requests a new snapshot that replaces the damaged newest one
+     * @param whenAwaited receives the id of the leader from which this node starts to receive a snapshot
+     * @param whetherOtherLog returns whether the log of a member is not that of this leader
+     */
+    void connect(
+            final SnapshotPublisher publisher,
+            final Function<SnapshotFile, Installation> whenReceived,
+            final Runnable whenDamaged,
+            final IntConsumer whenAwaited,
+            final IntPredicate whetherOtherLog) {
+        peers = publisher;
+        installer = whenReceived;
+        onDamaged = whenDamaged;
+        onAwaited = whenAwaited;
+        hasOtherLog = whetherOtherLog;
+    }
+
+    /**
+     * Returns whether there are messages of the snapshot thread that can be handled now. Messages that wait for the socket of a peer or for
+     * the loader are tried again when one of them wakes the duty cycle.
+     */
+    boolean isPending() {
+        return !isHeldUp && !fromTransfer.isEmpty();
+    }
+
+    int doWork() {
+        isHeldUp = false;
+        final int work = fromTransfer.poll(handler, BATCH);
+        return work + (tellEnd() ? 1 : 0);
+    }
+
+    /**
+     * Offers the newest snapshot if its index is high enough. The member may already have received a part of an older snapshot that still
+     * exists, and can then continue with that one.
+     *
+     * @return minimum index that the member will have after the snapshot, or 0
+     */
+    long offer(final int peerId, final long term, final long minIndex) {
+        final SnapshotFile newest = store.latest();
+        if (newest == null || newest.head().index() < minIndex) {
+            return 0;
+        }
+        final long leastIndex = Math.max(minIndex, store.oldestIndex());
+        return publisher().sendOffer(peerId, term, newest.id(), leastIndex) ? leastIndex : 0;
+    }
+
+    /**
+     * Returns whether a member cannot read the newest snapshot, because its release knows no versions of commands. It would refuse each offer, and ask
+     * for the next one at once.
+     */
+    boolean isTooOld(final int peerId) {
+        final SnapshotFile newest = store.latest();
+        final int commandVersion = newest == null ? 0 : newest.head().commandVersion();
+        final boolean isTooOld = commandVersion > 0
+                && publisher().isConnected(peerId)
+                && publisher().version(peerId) < ProtocolVersions.COMMAND_VERSIONS;
+        if (isTooOld && tooOldIds.add(peerId)) {
+            SnapshotEvents.withheld(raft.status().config().nodeId(), peerId, commandVersion);
+        }
+        return isTooOld;
+    }
+
+    // ---- Messages of other nodes
+
+    @Override
+    public void onSnapshotOffer(final int from, final long term, final SnapshotId id, final long leastIndex) {
+        final SnapshotVerdict verdict = raft.onSnapshotOffer(from, term, id.index(), id.term());
+        if (verdict == SnapshotVerdict.WANTED) {
+            onAwaited.accept(from);
+        }
+        // A snapshot that contains only entries which are already committed here would not help.
+        final long leastOfUse = Math.min(id.index(), Math.max(leastIndex, raft.commitIndex() + 1));
+        if (verdict == SnapshotVerdict.WANTED
+                && toTransfer(SnapshotRing.Kind.RECEIVE, from, id, leastOfUse, store.discardCount())) {
+            return;
+        }
+        if (verdict != SnapshotVerdict.STALE) {
+            if (verdict == SnapshotVerdict.WANTED) {
+                raft.abandonSnapshot();
+            }
+            onEnded(id, verdict == SnapshotVerdict.UNNEEDED);
+        }
+    }
+
+    @Override
+    public void onSnapshotPull(final int from, final SnapshotId id, final int fromPart, final int partCount) {
+        toTransfer(SnapshotRing.Kind.PULL, from, id, fromPart, partCount);
+    }
+
+    @Override
+    public void onSnapshotPart(
+            final int from,
+            final SnapshotId id,
+            final int number,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        // This node may have a part of such a snapshot from an earlier transfer, and request the rest.
+        if (!hasOtherLog.test(from)) {
+            toTransfer.offerPart(from, id, number, buffer, offset, length);
+            wakeTransfer.run();
+        }
+    }
+
+    @Override
+    public void onSnapshotPartArriving(final int from) {
+        if (!hasOtherLog.test(from)) {
+            toTransfer(SnapshotRing.Kind.ARRIVING, from, NO_SNAPSHOT, 0, 0);
+        }
+    }
+
+    @Override
+    public void onSnapshotGone(final int from, final SnapshotId id) {
+        // The member names its newest snapshot, which this node would receive instead.
+        toTransfer(SnapshotRing.Kind.GONE, from, hasOtherLog.test(from) ? NO_SNAPSHOT : id, 0, 0);
+    }
+
+    @Override
+    public void onSnapshotEnded(final int from, final long term, final long index, final boolean succeeded) {
+        if (term == raft.term()) {
+            raft.onSnapshotReport(from, succeeded);
+        }
+    }
+
+    @Override
+    public void onPeerDisconnected(final int peerId) {
+        tooOldIds.remove(peerId);
+        raft.onSnapshotLost(peerId);
+        toTransfer(SnapshotRing.Kind.LEFT, peerId, NO_SNAPSHOT, 0, 0);
+    }
+
+    // ---- Messages of the snapshot thread
+
+    private boolean onTransferMessage(
+            final SnapshotRing.Kind kind,
+            final int nodeId,
+            final SnapshotId id,
+            final long number,
+            final int count,
+            final ByteBuffer buffer,
+            final int offset,
+            final int length) {
+        final boolean taken =
+                switch (kind) {
+                    case PULL -> publisher().sendPull(nodeId, id, (int) number, count) || isToldAway(nodeId);
+                    case PART -> {
+                        final ByteBuffer part = buffer.limit(offset + length).position(offset);
+                        yield isSent(nodeId, publisher().sendPart(nodeId, id, (int) number, part));
+                    }
+                    case GONE -> isSent(nodeId, publisher().sendGone(nodeId, id));
+                    case RECEIVED -> onTransferEnded(id, true);
+                    case FAILED -> onTransferEnded(id, false);
+                    case DAMAGED -> {
+                        onDamaged.run();
+                        yield true;
+                    }
+                    case RECEIVE, ARRIVING, AWAY, LEFT ->
+                        throw new IllegalStateException("not for this side: kind=" + kind);
+                };
+        isHeldUp = !taken;
+        return taken;
+    }
+
+    /**
+     * Returns whether a message was sent or its receiver is disconnected. If the queue of the peer is full, the message waits, so the
+     * snapshot thread does not send faster than the peer reads.
+     */
+    private boolean isSent(final int peerId, final boolean taken) {
+        return taken || !publisher().isConnected(peerId);
+    }
+
+    /**
+     * Informs the snapshot thread that a member is not connected, because it would wait for an answer. Returns false if the member is
+     * connected and only its queue is full.
+     */
+    private boolean isToldAway(final int peerId) {
+        if (publisher().isConnected(peerId)) {
+            return false;
+        }
+        toTransfer(SnapshotRing.Kind.AWAY, peerId, NO_SNAPSHOT, 0, 0);
+        return true;
+    }
+
+    /**
+     * Installs the newest snapshot of this node, even if the same one was rejected earlier. A rejection is reported to the leader, because
+     * the leader keeps its log for this node until the transfer has ended.
+     */
+    private boolean onTransferEnded(final SnapshotId id, final boolean isReceived) {
+        final SnapshotFile newest = store.latest();
+        final Installation installation = newest == null ? Installation.DONE : installer.apply(newest);
+        if (installation == Installation.LATER && isReceived) {
+            return false;
+        }
+        // The installed snapshot may be older than the offered one. The transfer of the offered one has also ended.
+        raft.abandonSnapshot();
+        return onEnded(id, isReceived && installation == Installation.DONE);
+    }
+
+    private boolean onEnded(final SnapshotId id, final boolean well) {
+        endedIndex = id.index();
+        endedWell = well;
+        return true;
+    }
+
+    /** Reports the end of a transfer to the leader, which sends this node nothing else until then. */
+    private boolean tellEnd() {
+        if (endedIndex == 0
+                || raft.leaderId() == 0
+                || !publisher().sendEnded(raft.leaderId(), raft.term(), endedIndex, endedWell)) {
+            return false;
+        }
+        endedIndex = 0;
+        return true;
+    }
+
+    private boolean toTransfer(
+            final SnapshotRing.Kind kind, final int from, final SnapshotId id, final long number, final int count) {
+        final boolean taken = toTransfer.offer(kind, from, id, number, count);
+        wakeTransfer.run();
+        return taken;
+    }
+
+    private SnapshotPublisher publisher() {
+        final SnapshotPublisher present = peers;
+        if (present == null) {
+            throw new IllegalStateException("connect comes first");
+        }
+        return present;
+    }
+}

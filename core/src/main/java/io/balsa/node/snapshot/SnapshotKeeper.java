@@ -1,0 +1,424 @@
+package io.balsa.node.snapshot;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.progress.Progress;
+import io.balsa.consensus.progress.ProgressState;
+import io.balsa.disk.DiskFullException;
+import io.balsa.disk.StorageException;
+import io.balsa.log.LogOrigin;
+import io.balsa.log.LogStore;
+import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotReader;
+import io.balsa.snapshot.SnapshotStore;
+import io.balsa.statemachine.AppliedSnapshot;
+import io.balsa.statemachine.ApplyAgent;
+import io.balsa.statemachine.SnapshotAgent;
+import io.balsa.statemachine.SnapshotResult;
+import io.balsa.statemachine.StateMemory;
+
+/**
+ * Decides when this node takes a snapshot. Also deletes old log entries, and installs received snapshots.
+ *
+ * <p>A snapshot is taken after a number of applied entries. Each member does this at different indexes. So members that share a machine or
+ * a disk do not all write at the same time, and a quorum of the group never does.
+ *
+ * <p>With large entries, a snapshot is taken earlier: when the log is longer than a limit or than the last snapshot (dissertation, 5.1.2).
+ * At a start, a node reads both. So the log must stay short enough for a fast start, but the node should not write snapshots all the time. If
+ * the disk has little free space, a snapshot is taken even earlier ({@link SnapshotSpace}).
+ *
+ * <p>The node keeps all log entries after the oldest snapshot, so that each snapshot can be used. It also keeps some entries before it, so
+ * that a follower that was disconnected for a short time needs no snapshot. While a follower receives a snapshot, all later entries are
+ * kept for it.
+ *
+ * <p>If the log has filled the disk, the node keeps no entries for followers, and takes a snapshot at once. If the log then still has no
+ * room, the node keeps only the newest snapshot and the entries after it. No step waits for new entries, because there are none.
+ *
+ * <p>If the disk has no room for a snapshot, the node gives up the same entries, and the files that the log would reuse. Then it tries its own
+ * snapshot once more. If a received snapshot did not fit, it takes one of its own, so that more entries can be deleted before the leader's
+ * next offer.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class SnapshotKeeper {
+    /** The result of installing a received snapshot. */
+    enum Installation {
+        /** The snapshot was installed, or the log is already newer. */
+        DONE,
+        /** The previous snapshot is still being loaded; try again later. */
+        LATER,
+        /**
+         * Nothing was changed, because the disk has no space for an empty log or the file cannot be read now. A later attempt may succeed.
+         */
+        REFUSED
+    }
+
+    /** Number of ticks between two requests for a snapshot that this node needs for its next start. */
+    private static final int REPLACE_TICKS = 50;
+
+    /**
+     * Number of ticks that the log gets to reuse the files of deleted entries. If it still has no room, the node gives up older snapshots.
+     */
+    private static final int REUSE_TICKS = 500;
+    /** Number of ticks between two attempts to shorten a log that has filled the disk. Other programs may have freed some space. */
+    private static final int SHORTEN_TICKS = 6_000;
+
+    /** Number of ticks that the log gets to delete its files for a snapshot. */
+    private static final int CLEAR_TICKS = 50;
+
+    /** Number of applied entries between two checks of the length of the log. */
+    private static final int LOOK_ENTRIES = 64;
+
+    private final int nodeId;
+    private final Raft raft;
+    private final LogStore log;
+    private final LogOrigin origin;
+    private final SnapshotStore store;
+    private final ApplyAgent apply;
+    private final SnapshotAgent writer;
+    private final SnapshotLoader loader;
+    private final OldSnapshots older;
+    private final SnapshotSpace space;
+    private final Runnable wakeSnapshots;
+    private final long everyEntries;
+    private final long tailEntries;
+    private final long mostLogBytes;
+    private final int leastRoomBytes;
+    private long nextIndex;
+    /** Index after which the log is counted for the next snapshot. */
+    private long plannedAfter;
+    /** Length of the log after which this member takes a snapshot, in bytes. */
+    private long dueBytes;
+
+    private long nextLookIndex;
+    /** Minimum index of a snapshot that a client waits for. */
+    private long requestedIndex;
+
+    private long failedIndex;
+    /** Index of the last rejected snapshot, 0 for none. The rejection is logged only once. */
+    private long refusedIndex;
+
+    private boolean isSupported = true;
+    /** Number of ticks since the log last continued one of the snapshots. */
+    private int ticksWithout;
+    /** Number of ticks since the log has filled the disk. */
+    private int fullTicks;
+    /** Number of ticks for which the log still makes room for a snapshot, 0 if it does not. */
+    private int clearTicks;
+    /** Whether a snapshot follows when the log has made room. */
+    private boolean isSnapshotOwed;
+    /** Whether the next snapshot of this node is such a second attempt. If it fails, too, the node waits for the next regular one. */
+    private boolean isSecondAttempt;
+
+    SnapshotKeeper(
+            final SnapshotPolicy policy,
+            final Raft raft,
+            final LogStore log,
+            final LogOrigin origin,
+            final SnapshotStore store,
+            final ApplyAgent apply,
+            final SnapshotAgent writer,
+            final SnapshotLoader loader,
+            final OldSnapshots older,
+            final SnapshotSpace space,
+            final Runnable wakeSnapshots) {
+        this.nodeId = policy.nodeId();
+        this.raft = raft;
+        this.log = log;
+        this.origin = origin;
+        this.store = store;
+        this.apply = apply;
+        this.writer = writer;
+        this.loader = loader;
+        this.older = older;
+        this.space = space;
+        this.wakeSnapshots = wakeSnapshots;
+        everyEntries = policy.everyEntries();
+        tailEntries = policy.tailEntries();
+        mostLogBytes = policy.mostLogBytes();
+        leastRoomBytes = policy.leastRoomBytes();
+        planNext();
+    }
+
+    /** Returns whether the snapshot thread has a result. */
+    boolean isPending() {
+        return writer.isEnded();
+    }
+
+    int doWork() {
+        int work = 0;
+        final SnapshotResult ended = writer.poll();
+        if (ended != null) {
+            onEnded(ended);
+            work++;
+        }
+        if (isDue()) {
+            take();
+            work++;
+        }
+        return work;
+    }
+
+    /**
+     * Requests a snapshot that cannot wait for new entries. This is the case if the log continues none of the node's snapshots, because they
+     * were damaged. The request is then repeated, because the disk may work later. The other case is a log that has filled the disk.
+     */
+    void tick() {
+        ticksWithout = newestIndex() < log.baseIndex() ? ticksWithout + 1 : 0;
+        if (ticksWithout == REPLACE_TICKS) {
+            ticksWithout = 0;
+            want(0);
+        }
+        fullTicks = isFull() ? fullTicks + 1 : 0;
+        if (fullTicks > 0) {
+            shortenLog();
+        }
+        if (clearTicks > 0) {
+            clearLog();
+        }
+    }
+
+    /** Handles a received snapshot for which the disk had no room. */
+    void onNoRoomToReceive() {
+        makeRoom(apply.appliedIndex() > Math.max(failedIndex, newestIndex()));
+    }
+
+    private void makeRoom(final boolean thenTakeSnapshot) {
+        if (everyEntries == 0) {
+            return;
+        }
+        isSnapshotOwed |= thenTakeSnapshot;
+        if (clearTicks == 0) {
+            clearTicks = CLEAR_TICKS;
+            older.giveUp();
+        }
+    }
+
+    private void clearLog() {
+        // A full log first gets its next segment. Another program might take the space of a deleted file.
+        log.reuseFiles(isFull());
+        compact();
+        if (older.isBusy() || --clearTicks > 0) {
+            return;
+        }
+        if (isSnapshotOwed) {
+            isSecondAttempt = true;
+            want(0);
+        }
+        endClearing();
+    }
+
+    private void endClearing() {
+        clearTicks = 0;
+        isSnapshotOwed = false;
+        log.reuseFiles(true);
+    }
+
+    private void shortenLog() {
+        compact();
+        if (everyEntries == 0) {
+            return;
+        }
+        final boolean isNextAttempt = fullTicks % SHORTEN_TICKS == REUSE_TICKS;
+        if (isNextAttempt) {
+            older.giveUp();
+        }
+        if (isNextAttempt || fullTicks == 1) {
+            // Not for each entry that still fits: the log gets shorter only by whole segments, and there is no next
+            // one.
+            want(0);
+        }
+    }
+
+    /** Returns whether the next segment cannot be created, and the last one will soon be full. */
+    private boolean isFull() {
+        return !log.whyNoRoom().isEmpty() && !log.canTake(leastRoomBytes);
+    }
+
+    /** Requests a snapshot as soon as there are new entries, because a member needs a newer one. */
+    void want(final long minIndex) {
+        nextIndex = Math.min(nextIndex, Math.max(minIndex, newestIndex() + 1));
+    }
+
+    /** Requests a snapshot with at least this index, even if another one is being written now. Has no effect if there already is one. */
+    void request(final long index) {
+        requestedIndex = Math.max(requestedIndex, index);
+        failedIndex = isSupported ? 0 : index;
+    }
+
+    private boolean isDue() {
+        final long appliedIndex = apply.appliedIndex();
+        if (appliedIndex >= nextLookIndex) {
+            nextLookIndex = appliedIndex + LOOK_ENTRIES;
+            if (log.firstIndexWithin(Math.min(dueBytes, space.logBytes()), appliedIndex) > plannedAfter + 1) {
+                nextIndex = Math.min(nextIndex, appliedIndex);
+            }
+        }
+        if (appliedIndex < nextIndex && requestedIndex == 0) {
+            // This is the normal case.
+            return false;
+        }
+        final long newest = newestIndex();
+        final long dueIndex = requestedIndex > newest ? Math.min(requestedIndex, nextIndex) : nextIndex;
+        return isSupported
+                && appliedIndex >= dueIndex
+                && appliedIndex > newest
+                && !writer.isBusy()
+                // Another thread is replacing the state.
+                && !loader.isBusy();
+    }
+
+    private void take() {
+        final AppliedSnapshot taken =
+                apply.beginSnapshot(store.nextHead(apply.appliedIndex(), apply.appliedTerm(), raft.membership()));
+        if (taken == null) {
+            isSupported = false;
+            failedIndex = apply.appliedIndex();
+            SnapshotEvents.unsupported(nodeId);
+            return;
+        }
+        writer.offer(taken);
+        wakeSnapshots.run();
+    }
+
+    private void onEnded(final SnapshotResult ended) {
+        final SnapshotFile file = ended.file();
+        final Exception error = ended.error();
+        if (error instanceof DiskFullException) {
+            makeRoom(!isSecondAttempt);
+        }
+        isSecondAttempt = false;
+        if (error != null) {
+            failedIndex = ended.head().index();
+            SnapshotEvents.failed(nodeId, failedIndex, error);
+            if (failedIndex >= requestedIndex) {
+                // Do not retry now: the cause, such as a full disk, is probably still there. The client will retry.
+                requestedIndex = 0;
+            }
+            // The snapshot still exists if only the deletion of an older one has failed.
+            compact();
+            planAfter(apply.appliedIndex());
+            return;
+        } else if (file != null) {
+            SnapshotEvents.taken(nodeId, file);
+            compact();
+            endClearing();
+        }
+        planNext();
+    }
+
+    /** Deletes the log entries that all snapshots contain and that no member is known to need. */
+    private void compact() {
+        final boolean isFull = isFull();
+        final long firstNeeded = firstNeeded(isFull);
+        final long tailBytes = Math.min(mostLogBytes, space.logBytes());
+        final long firstToKeep = isFull || clearTicks > 0
+                ? firstNeeded
+                : Math.max(firstNeeded - tailEntries, log.firstIndexWithin(tailBytes, firstNeeded));
+        final long firstIndex = log.compactPrefix(firstToKeep);
+        raft.onCompacted(firstIndex - 1);
+    }
+
+    private long firstNeeded(final boolean isFull) {
+        // A received snapshot may exist before it is installed. Until then, the entries of the log must still be
+        // applied.
+        long first = Math.min(store.neededAfter(), apply.appliedIndex()) + 1;
+        if (raft.isLeader() && !isFull) {
+            final Membership membership = raft.membership();
+            for (int slot = 0; slot < membership.memberCount(); slot++) {
+                final Progress progress = raft.status().progressAt(slot);
+                if (progress.state() == ProgressState.SNAPSHOT) {
+                    first = Math.min(first, progress.pendingSnapshotIndex() + 1);
+                }
+            }
+        }
+        return first;
+    }
+
+    /** Installs a received snapshot, except if the log is already newer. */
+    Installation install(final SnapshotFile file) {
+        final long index = file.head().index();
+        final long term = file.head().term();
+        if (!raft.wantsSnapshot(index)) {
+            // This is also correct while the same snapshot is being loaded. The leader sends no entries until it knows
+            // that the transfer has ended.
+            return Installation.DONE;
+        }
+        if (loader.isBusy()) {
+            return Installation.LATER;
+        }
+        final boolean inLog = index <= raft.lastIndex()
+                && index >= raft.status().baseIndex()
+                && raft.status().termAt(index) == term;
+        if (!inLog && !log.canReset()) {
+            // An empty log needs the next segment, and without it the node would stop. Deleting old entries and older
+            // snapshots may free the space for it.
+            raft.onCompacted(log.compactPrefix(apply.appliedIndex() + 1) - 1);
+            older.giveUp();
+            return refuse(index, log.whyNoRoom());
+        }
+        if (index == refusedIndex && StateMemory.freeBytes() < file.head().chunkLength()) {
+            // The JVM would search for free memory again, which would block this thread for half a second.
+            return Installation.REFUSED;
+        }
+        final SnapshotReader snapshot;
+        try {
+            // The file is opened before any data is deleted. After that, it stays readable even if a newer snapshot
+            // replaces it.
+            snapshot = store.newReader(file);
+        } catch (final StorageException e) {
+            return refuse(index, String.valueOf(e.getMessage()));
+        }
+        raft.installSnapshot(index, term, file.head().membership());
+        if (!inLog) {
+            log.reset(index, term);
+            origin.onLogReplaced(index);
+        }
+        loader.offer(snapshot);
+        wakeSnapshots.run();
+        SnapshotEvents.installed(nodeId, file);
+        planNext();
+        return Installation.DONE;
+    }
+
+    private Installation refuse(final long index, final String reason) {
+        if (index != refusedIndex) {
+            refusedIndex = index;
+            SnapshotEvents.refused(nodeId, index, reason);
+        }
+        return Installation.REFUSED;
+    }
+
+    /** Returns the index of the newest snapshot, or 0 if there is none yet. */
+    long newestIndex() {
+        return store.newestIndex();
+    }
+
+    /** Returns the index of the last failed snapshot, or 0 if none has failed since the last request. */
+    long failedIndex() {
+        return failedIndex;
+    }
+
+    private void planNext() {
+        planAfter(newestIndex());
+    }
+
+    private void planAfter(final long index) {
+        if (everyEntries == 0) {
+            nextIndex = Long.MAX_VALUE;
+            nextLookIndex = Long.MAX_VALUE;
+            return;
+        }
+        final int members = Math.max(1, raft.membership().memberCount());
+        final int slot = Math.floorMod(raft.membership().slotOf(nodeId), members);
+        plannedAfter = index;
+        final SnapshotFile newest = store.latest();
+        dueBytes = Math.max(mostLogBytes - mostLogBytes / 2 * slot / members, newest == null ? 0 : newest.length());
+        final long offset = everyEntries * slot / members;
+        // The next index is at a whole number of intervals after the offset of this member, and at least half an
+        // interval after the last snapshot.
+        final long earliest = index + (everyEntries + 1) / 2;
+        nextIndex = offset + (earliest - offset + everyEntries - 1) / everyEntries * everyEntries;
+    }
+}

@@ -1,0 +1,62 @@
+package io.balsa.node.snapshot;
+
+import io.balsa.snapshot.SnapshotReader;
+import io.balsa.statemachine.ApplyAgent;
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads a received snapshot into the state machine, in parallel to the duty cycle. Meanwhile, the node still answers its leader. It also
+ * stores and acknowledges new entries, which it applies after the snapshot was loaded.
+ *
+ * <p>Threading: the consensus duty cycle calls {@link #offer} and then does not use the state machine until the snapshot thread has loaded
+ * the snapshot, see {@link ApplyAgent#awaitRestore}. All other methods run on the snapshot thread. Errors: any exception is final, because
+ * the state is partly replaced.
+ */
+final class SnapshotLoader implements Agent {
+    private final ApplyAgent apply;
+    private final Runnable onLoaded;
+    private final AtomicReference<@Nullable SnapshotReader> offered = new AtomicReference<>();
+
+    /** @param onLoaded wakes the consensus duty cycle */
+    SnapshotLoader(final ApplyAgent apply, final Runnable onLoaded) {
+        this.apply = apply;
+        this.onLoaded = onLoaded;
+    }
+
+    @Override
+    public String roleName() {
+        return "snapshot-loader";
+    }
+
+    /** Returns whether a snapshot is being loaded or waits for it. */
+    boolean isBusy() {
+        return apply.isAwaitingRestore();
+    }
+
+    /** Passes a snapshot to the loader, which closes it later. The loader must not be {@link #isBusy busy}. */
+    void offer(final SnapshotReader snapshot) {
+        apply.awaitRestore();
+        offered.setRelease(snapshot);
+    }
+
+    @Override
+    public int doWork() {
+        final SnapshotReader snapshot = offered.getAndSet(null);
+        if (snapshot == null) {
+            return 0;
+        }
+        try (snapshot) {
+            apply.restore(snapshot);
+        }
+        onLoaded.run();
+        return 1;
+    }
+
+    @Override
+    public void onClose() {
+        CloseHelper.close(offered.getAndSet(null));
+    }
+}

@@ -1,0 +1,27 @@
+package io.balsa.node.snapshot;
+
+/**
+ * The settings of a node that decide when it takes snapshots, and how it transfers them.
+ *
+ * @param nodeId id of this node
+ * @param everyEntries number of applied entries between two snapshots; 0 for snapshots only on request
+ * @param mostLogBytes length of the log after which a snapshot is taken earlier, in bytes
+ * @param tailEntries number of entries before the oldest snapshot that the log keeps for followers
+ * @param segmentBytes length of a log segment in bytes
+ * @param leastRoomBytes a log that cannot grow counts as full if it has less room than this, in bytes
+ * @param writeBytesPerSecond maximum speed at which a snapshot is written
+ * @param prefersFollowers whether the node asks followers for the parts of a snapshot before it asks the leader
+ * @param electionTimeoutNs shortest election timeout; the node waits at least as long for a part
+ * @param maxResponseBytes maximum length of a response, which limits the parts for clients
+ */
+public record SnapshotPolicy(
+        int nodeId,
+        long everyEntries,
+        long mostLogBytes,
+        long tailEntries,
+        int segmentBytes,
+        int leastRoomBytes,
+        long writeBytesPerSecond,
+        boolean prefersFollowers,
+        long electionTimeoutNs,
+        int maxResponseBytes) {}

@@ -1,0 +1,124 @@
+package io.balsa.node.snapshot;
+
+import io.balsa.client.EgressRing;
+import io.balsa.client.ResponseStatus;
+import io.balsa.codec.ClientFrame;
+import io.balsa.statemachine.AdministratorCheck;
+import io.balsa.statemachine.ApplyAgent;
+import io.balsa.statemachine.ReadQueue;
+import java.nio.ByteOrder;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Handles clients that request a snapshot for a backup. The snapshot must include everything that was acknowledged before the request.
+ *
+ * <p>So each request waits like a linearizable read (dissertation, 6.4). The commit index of this node is not sufficient. A leader that was
+ * replaced without noticing it, or a new leader that has not committed an entry yet, may have an index that is too low. A follower asks its
+ * leader. After the read is confirmed and its index is applied, the client gets the applied index, and the node takes a snapshot. The
+ * client can then request parts of the file, which {@link SnapshotReads} reads.
+ *
+ * <p>A snapshot contains the whole state. So the state machine decides who may get it, see {@link AdministratorCheck}.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+public final class SnapshotRequests {
+    /** Maximum number of waiting requests. Only operators send them, so there are few. */
+    private static final int CAPACITY_BYTES = 4096;
+
+    private static final UnsafeBuffer EMPTY = new UnsafeBuffer(0, 0);
+
+    private final ApplyAgent apply;
+    private final SnapshotKeeper keeper;
+    private final SnapshotReads reads;
+    private final AdministratorCheck administrators;
+    private final EgressRing egress;
+    private final ReadQueue pending = new ReadQueue(CAPACITY_BYTES, ClientFrame.MAX_CREDENTIALS_LENGTH);
+    private final UnsafeBuffer body = new UnsafeBuffer(new byte[Long.BYTES]);
+
+    SnapshotRequests(
+            final ApplyAgent apply, final SnapshotKeeper keeper, final SnapshotReads reads, final EgressRing egress) {
+        this.apply = apply;
+        this.keeper = keeper;
+        this.reads = reads;
+        administrators = apply.administrators();
+        this.egress = egress;
+    }
+
+    /**
+     * Adds a request.
+     *
+     * @param readId id of the read that was requested from the core
+     * @param credentials the proof that the client may request this
+     * @return false if too many requests are waiting
+     */
+    public boolean offer(final long readId, final long connectionId, final long correlationId, final byte[] credentials) {
+        return pending.offer(readId, connectionId, correlationId, new UnsafeBuffer(credentials), 0, credentials.length);
+    }
+
+    /** Adds a request for a part of a file, like {@link SnapshotReads#offer}. */
+    public boolean read(
+            final long connectionId,
+            final long correlationId,
+            final long index,
+            final long offset,
+            final byte[] credentials) {
+        return reads.offer(connectionId, correlationId, index, offset, credentials);
+    }
+
+    /** Returns whether the snapshot thread has read a part for a client. */
+    boolean isPending() {
+        return administrators.isPossible() && reads.isPending();
+    }
+
+    /** Confirms the requests up to a read id; see {@link ReadQueue#onReady}. */
+    public void onReady(final long readId, final long index) {
+        pending.onReady(readId, index);
+    }
+
+    /** Rejects the requests up to a read id. */
+    public void onRefused(final long readId) {
+        pending.onRefused(readId);
+    }
+
+    /** Rejects requests that wait for entries after {@code index}, because these may never arrive; see {@link ReadQueue#refuseBeyond}. */
+    public void refuseBeyond(final long index) {
+        pending.refuseBeyond(index);
+    }
+
+    /** Rejects requests that no leader confirms; see {@link ReadQueue#refuseOverdue}. */
+    public boolean refuseOverdue() {
+        return pending.refuseOverdue();
+    }
+
+    /** Answers all requests that are ready. Returns their number. */
+    int doWork() {
+        int count = reads.answer(administrators);
+        final long index = apply.appliedIndex();
+        while (pending.next(index) && answer(index)) {
+            pending.remove();
+            count++;
+        }
+        return count;
+    }
+
+    private boolean answer(final long index) {
+        if (pending.isRefused()) {
+            return egress.offerReply(
+                    pending.connectionId(), pending.correlationId(), ResponseStatus.NOT_LEADER.code(), EMPTY, 0, 0);
+        }
+        if (!administrators.isPossible()) {
+            return false;
+        }
+        final byte[] credentials = new byte[pending.length()];
+        pending.buffer().getBytes(pending.offset(), credentials);
+        final String refusal = administrators.whyNot(pending.connectionId(), credentials);
+        if (refusal != null) {
+            return egress.offerText(
+                    pending.connectionId(), pending.correlationId(), ResponseStatus.CHANGE_REFUSED, refusal);
+        }
+        keeper.request(index);
+        body.putLong(0, index, ByteOrder.LITTLE_ENDIAN);
+        return egress.offerReply(
+                pending.connectionId(), pending.correlationId(), ResponseStatus.OK.code(), body, 0, Long.BYTES);
+    }
+}

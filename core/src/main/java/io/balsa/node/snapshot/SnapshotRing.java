@@ -1,0 +1,233 @@
+package io.balsa.node.snapshot;
+
+import io.balsa.snapshot.SnapshotId;
+import io.balsa.statemachine.StateMemory;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.ControlledMessageHandler;
+import org.agrona.concurrent.ControlledMessageHandler.Action;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
+
+/**
+ * Passes messages between the consensus thread and the snapshot thread, in one direction. Each message has a kind, a node, a snapshot, and
+ * may have a part of a file.
+ *
+ * <p>If there is no space, a message is not accepted. A message that cannot be handled yet stays in the ring. No data is lost, because the
+ * receiver requests missing parts again.
+ *
+ * <p>Most nodes rarely transfer snapshots. So the ring allocates the megabytes for parts only when the first message needs them.
+ *
+ * <p>Threading: one thread offers messages. One other thread polls and checks for messages.
+ */
+final class SnapshotRing {
+    /** Space for about a thousand messages without a part. */
+    private static final int FIRST_LENGTH = 1 << 16;
+    /** The ring accepts messages of up to an eighth of its length. */
+    private static final int MESSAGES_PER_RING = 8;
+
+    /** The kind of a message. */
+    enum Kind {
+        /**
+         * Requests to receive a snapshot that the node offers, or another one with at least the index in {@code number}. {@code count} is the
+         * store's discard count.
+         */
+        RECEIVE,
+        /** A node requests {@code count} parts from {@code number} on. */
+        PULL,
+        /** A part and its number. */
+        PART,
+        /** A part from the node is arriving, and is not complete yet. The snapshot has no meaning. */
+        ARRIVING,
+        /** The node does not have the requested snapshot. The message contains its newest one, with index 0 for none. */
+        GONE,
+        /** The node that should send parts is not connected, so there will be no answer. The snapshot has no meaning. */
+        AWAY,
+        /** The node has disconnected and gets no more parts. The snapshot has no meaning. */
+        LEFT,
+        /** The newest snapshot of this node is damaged. */
+        DAMAGED,
+        /** This node has received the complete snapshot. */
+        RECEIVED,
+        /** This node could not receive the snapshot. */
+        FAILED
+    }
+
+    /** Handles messages from the ring. */
+    @FunctionalInterface
+    interface Handler {
+        /**
+         * Handles a message. Ownership: the buffer with the bytes of a part is borrowed for the call.
+         *
+         * @return false if this message and all later ones must stay for the next {@link #poll}
+         */
+        boolean onMessage(
+                Kind kind,
+                int nodeId,
+                SnapshotId id,
+                long number,
+                int count,
+                ByteBuffer buffer,
+                int offset,
+                int length);
+    }
+
+    private static final int NODE_OFFSET = 0;
+    private static final int COUNT_OFFSET = 4;
+    private static final int NUMBER_OFFSET = 8;
+    private static final int INDEX_OFFSET = 16;
+    private static final int TERM_OFFSET = 24;
+    private static final int WRITER_OFFSET = 32;
+    private static final int LENGTH_OFFSET = 40;
+    private static final int BODY_OFFSET = 48;
+
+    private static final Kind[] KINDS = Kind.values();
+
+    /** A ring and its memory. */
+    private record Ring(ByteBuffer memory, OneToOneRingBuffer messages) {
+        static Ring of(final int length) {
+            final ByteBuffer memory = ByteBuffer.allocateDirect(length + RingBufferDescriptor.TRAILER_LENGTH);
+            return new Ring(memory, new OneToOneRingBuffer(new UnsafeBuffer(memory)));
+        }
+
+        boolean isEmpty() {
+            return messages.consumerPosition() == messages.producerPosition();
+        }
+    }
+
+    private final int fullLength;
+    /** Whether the last attempt to allocate the full length failed. */
+    private boolean isMemoryShort;
+
+    /** The ring for new messages. Set by the thread that offers. After this ring is replaced, no messages are added to it. */
+    private volatile Ring offered = Ring.of(FIRST_LENGTH);
+    /** The ring that the other thread reads. That thread changes to the next ring after it has read all messages. */
+    private Ring polled = offered;
+
+    private final ControlledMessageHandler decode = this::decode;
+    private Handler taker = (kind, nodeId, id, number, count, buffer, offset, length) -> true;
+
+    /** @param maxPartLength maximum length of a part in bytes */
+    SnapshotRing(final int maxPartLength) {
+        final int needed = Math.multiplyExact(maxPartLength + BODY_OFFSET + Long.BYTES, MESSAGES_PER_RING);
+        fullLength = Math.max(2 * FIRST_LENGTH, Integer.highestOneBit(needed - 1) << 1);
+    }
+
+    /** Adds a message without a part. */
+    boolean offer(final Kind kind, final int nodeId, final SnapshotId id, final long number, final int count) {
+        final int claimed = claim(kind, nodeId, id, number, count, 0);
+        if (claimed < 0) {
+            return false;
+        }
+        offered.messages().commit(claimed);
+        return true;
+    }
+
+    /** Adds a message with a part. */
+    boolean offerPart(
+            final int nodeId,
+            final SnapshotId id,
+            final int number,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        final int claimed = claim(Kind.PART, nodeId, id, number, 0, length);
+        if (claimed < 0) {
+            return false;
+        }
+        final OneToOneRingBuffer ring = offered.messages();
+        ring.buffer().putBytes(claimed + BODY_OFFSET, buffer, offset, length);
+        ring.commit(claimed);
+        return true;
+    }
+
+    /** Returns whether the ring is empty. */
+    boolean isEmpty() {
+        final Ring latest = offered;
+        if (polled.messages() != latest.messages() && polled.isEmpty()) {
+            polled = latest;
+        }
+        return polled.isEmpty();
+    }
+
+    /**
+     * Reads messages, at most {@code limit}. Returns their number.
+     *
+     * @param handler handler, which must be the same in each call
+     */
+    int poll(final Handler handler, final int limit) {
+        taker = handler;
+        return isEmpty() ? 0 : polled.messages().controlledRead(decode, limit);
+    }
+
+    private Action decode(final int type, final MutableDirectBuffer buffer, final int offset, final int length) {
+        final boolean taken = taker.onMessage(
+                KINDS[type - 1],
+                buffer.getInt(offset + NODE_OFFSET),
+                new SnapshotId(
+                        buffer.getLong(offset + INDEX_OFFSET),
+                        buffer.getLong(offset + TERM_OFFSET),
+                        buffer.getLong(offset + WRITER_OFFSET),
+                        buffer.getLong(offset + LENGTH_OFFSET)),
+                buffer.getLong(offset + NUMBER_OFFSET),
+                buffer.getInt(offset + COUNT_OFFSET),
+                polled.memory(),
+                offset + BODY_OFFSET,
+                length - BODY_OFFSET);
+        return taken ? Action.CONTINUE : Action.ABORT;
+    }
+
+    private int claim(
+            final Kind kind,
+            final int nodeId,
+            final SnapshotId id,
+            final long number,
+            final int count,
+            final int bodyLength) {
+        int at = tryClaim(kind, BODY_OFFSET + bodyLength);
+        if (at < 0 && offered.messages().capacity() < fullLength && grow()) {
+            at = tryClaim(kind, BODY_OFFSET + bodyLength);
+        }
+        if (at >= 0) {
+            final UnsafeBuffer buffer = (UnsafeBuffer) offered.messages().buffer();
+            buffer.putInt(at + NODE_OFFSET, nodeId);
+            buffer.putLong(at + NUMBER_OFFSET, number);
+            buffer.putInt(at + COUNT_OFFSET, count);
+            buffer.putLong(at + INDEX_OFFSET, id.index(), ByteOrder.nativeOrder());
+            buffer.putLong(at + TERM_OFFSET, id.term(), ByteOrder.nativeOrder());
+            buffer.putLong(at + WRITER_OFFSET, id.writer(), ByteOrder.nativeOrder());
+            buffer.putLong(at + LENGTH_OFFSET, id.length(), ByteOrder.nativeOrder());
+        }
+        return at;
+    }
+
+    /**
+     * Replaces the ring with a larger one. Returns false if there is no memory. Only the first attempt makes the JVM search for free
+     * memory, which takes half a second.
+     */
+    private boolean grow() {
+        if (isMemoryShort && StateMemory.freeBytes() < fullLength + RingBufferDescriptor.TRAILER_LENGTH) {
+            return false;
+        }
+        try {
+            offered = Ring.of(fullLength);
+            return true;
+        } catch (final OutOfMemoryError e) {
+            // Java throws this error even if only the limit for direct memory is reached. The heap is then not
+            // affected.
+            isMemoryShort = true;
+            return false;
+        }
+    }
+
+    private int tryClaim(final Kind kind, final int length) {
+        final OneToOneRingBuffer ring = offered.messages();
+        return length > ring.maxMsgLength()
+                ? RingBuffer.INSUFFICIENT_CAPACITY
+                : ring.tryClaim(kind.ordinal() + 1, length);
+    }
+}

@@ -1,0 +1,455 @@
+package io.balsa.node.snapshot;
+
+import io.balsa.disk.DiskFullException;
+import io.balsa.disk.StorageException;
+import io.balsa.snapshot.PartRequests;
+import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotId;
+import io.balsa.snapshot.SnapshotReceiver;
+import io.balsa.snapshot.SnapshotReceiver.Received;
+import io.balsa.snapshot.SnapshotSender;
+import io.balsa.snapshot.SnapshotStore;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Transfers snapshot files between nodes. It sends the parts that other nodes request, and requests the parts that this node needs.
+ *
+ * <p>A node that needs a snapshot requests a few parts at a time, and more when half of them have arrived. So a slow disk or network slows
+ * down the sender, and no queue grows. If no byte of a part arrives in time, the node asks the next member, because any member may have the
+ * file. The limit is {@value #ANSWER_TICKS} ticks, or an election timeout if that is longer. In the first round, members that are not
+ * connected are skipped immediately.
+ *
+ * <p>After too many unanswered requests, the node changes to another snapshot, if a member has one with a sufficient index. The limit is
+ * {@value #PATIENCE} requests, or the number of members if that is more. Otherwise it gives up, and the leader makes a new offer. The
+ * longest partly received snapshot stays on disk. Later transfers continue it as long as the leader's log has all entries after it.
+ *
+ * <p>After an error of the disk, such as missing space, the node waits {@value #REST_TICKS} ticks before it informs the leader, which then
+ * offers a snapshot again. It does the same if it has the snapshot but could not install it.
+ *
+ * <p>Threading: the snapshot thread, which may block for the disk. Messages to other nodes and to the consensus thread go through a
+ * {@link SnapshotRing}. Errors: a disk error ends only the current transfer. Damaged files are not sent.
+ */
+final class SnapshotTransfer implements Agent {
+    /** Maximum number of requested parts that have not arrived yet. */
+    private static final int CREDIT = 8;
+
+    private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final int ANSWER_TICKS = 100;
+    /** In the middle of a part, the node waits this many times as long. The request has arrived then, and only the network stalls. */
+    private static final int STALL_FACTOR = 4;
+
+    private static final int PATIENCE = 8;
+    /** Number of ticks to wait after a disk error. */
+    private static final int REST_TICKS = 200;
+
+    private static final int BATCH = 16;
+
+    private final int nodeId;
+    private final Supplier<int[]> nodeIds;
+    private final boolean prefersFollowers;
+    private final SnapshotStore store;
+    private final NanoClock clock;
+    private final SnapshotRing in;
+    private final SnapshotRing out;
+    private final Runnable wakeup;
+    private final SnapshotSender sender;
+    private final SnapshotReceiver receiver;
+    private final UnsafeBuffer part = new UnsafeBuffer(0, 0);
+    private final SnapshotRing.Handler handler = this::onMessage;
+    private final SnapshotSender.PartHandler parts = this::sendPart;
+
+    private final int answerTicks;
+    private final PartRequests requests;
+    private final AtomicBoolean lacksRoom = new AtomicBoolean();
+    private long tickNs;
+    private @Nullable SnapshotId wanted;
+    private int sourceId;
+    /** Number of ticks since the last message of the current member, or since the end of the last transfer. */
+    private int silentTicks;
+
+    /** Whether the last bytes that arrived were not the end of a part. */
+    private boolean isInPart;
+
+    private int restTicks;
+    private int unanswered;
+    private long leastIndex;
+    /** Another sufficient snapshot. {@link #insteadAt} is the member that has it. */
+    private @Nullable SnapshotId instead;
+
+    private int insteadAt;
+    private SnapshotRing.@Nullable Kind owedEnd;
+    private @Nullable SnapshotId endedId;
+
+    /**
+     * Creates an idle agent.
+     *
+     * @param nodeIds returns the ids of this node and its peers
+     * @param in messages from the consensus thread
+     * @param out messages to the consensus thread
+     * @param wakeup called after a message to the consensus thread
+     */
+    SnapshotTransfer(
+            final SnapshotPolicy policy,
+            final Supplier<int[]> nodeIds,
+            final NanoClock clock,
+            final SnapshotStore store,
+            final SnapshotRing in,
+            final SnapshotRing out,
+            final Runnable wakeup) {
+        nodeId = policy.nodeId();
+        this.nodeIds = nodeIds;
+        prefersFollowers = policy.prefersFollowers();
+        answerTicks = (int) Math.max(ANSWER_TICKS, policy.electionTimeoutNs() / TICK_NS);
+        requests = new PartRequests(CREDIT, STALL_FACTOR * answerTicks);
+        this.store = store;
+        this.clock = clock;
+        this.in = in;
+        this.out = out;
+        this.wakeup = wakeup;
+        sender = new SnapshotSender(store, TICK_NS);
+        receiver = store.newReceiver();
+        tickNs = clock.nanoTime();
+    }
+
+    @Override
+    public String roleName() {
+        return "snapshot-transfer";
+    }
+
+    @Override
+    public int doWork() {
+        takeInTime();
+        int work = tellEnd() ? 1 : 0;
+        work += in.poll(handler, BATCH);
+        // This is checked after the messages, because some may have arrived while this thread was blocked by the disk.
+        if (wanted != null && silentTicks >= (isInPart ? STALL_FACTOR : 1) * answerTicks) {
+            askAnother();
+        }
+        work += send();
+        work += ask() ? 1 : 0;
+        if (work > 0) {
+            wakeup.run();
+        }
+        return work;
+    }
+
+    private void takeInTime() {
+        final long passed = (clock.nanoTime() - tickNs) / TICK_NS;
+        if (passed <= 0) {
+            return;
+        }
+        tickNs += passed * TICK_NS;
+        sender.tick((int) Math.min(passed, ANSWER_TICKS));
+        // Counts only one tick of silence. While this thread was blocked by the disk, it neither received nor sent
+        // messages.
+        requests.tick();
+        silentTicks++;
+    }
+
+    /** Returns whether work can become due by time, because of the bandwidth or a missing answer. */
+    boolean isUnderWay() {
+        return wanted != null || owedEnd != null || !sender.isIdle();
+    }
+
+    /** Returns whether the disk was too full for a snapshot since the last call. Any thread may call this. */
+    boolean takeLackOfRoom() {
+        return lacksRoom.get() && lacksRoom.getAndSet(false);
+    }
+
+    @Override
+    public void onClose() {
+        CloseHelper.closeAll(sender, receiver);
+    }
+
+    private boolean onMessage(
+            final SnapshotRing.Kind kind,
+            final int from,
+            final SnapshotId id,
+            final long number,
+            final int count,
+            final ByteBuffer buffer,
+            final int offset,
+            final int length) {
+        switch (kind) {
+            case RECEIVE -> {
+                receiver.offeredAt(count);
+                onOffer(from, id, number);
+            }
+            case PULL -> {
+                if (!isServed(from, id, (int) number, count)) {
+                    final SnapshotFile newest = store.latest();
+                    final SnapshotId instead = newest == null ? SnapshotExchange.NO_SNAPSHOT : newest.id();
+                    out.offer(SnapshotRing.Kind.GONE, from, instead, 0, 0);
+                }
+            }
+            case PART -> {
+                part.wrap(buffer, offset, length);
+                onArriving(false);
+                onPart(id, (int) number, length);
+            }
+            case ARRIVING -> onArriving(true);
+            case GONE -> onGone(from, id);
+            case AWAY -> onAway(from);
+            case LEFT -> onLeft(from);
+            case RECEIVED, FAILED, DAMAGED -> throw new IllegalStateException("not for this side: kind=" + kind);
+        }
+        return true;
+    }
+
+    // ---- Sending
+
+    private int send() {
+        try {
+            return sender.send(parts);
+        } catch (final StorageException e) {
+            onDamaged(e);
+            return 1;
+        }
+    }
+
+    private boolean isServed(final int from, final SnapshotId id, final int fromPart, final int count) {
+        try {
+            return sender.onRequest(from, id, fromPart, count);
+        } catch (final StorageException e) {
+            onDamaged(e);
+            return false;
+        }
+    }
+
+    /** Handles a damaged snapshot. The other node gets the file from another member, or a newer snapshot later. */
+    private void onDamaged(final StorageException damage) {
+        SnapshotEvents.damaged(nodeId, damage);
+        out.offer(SnapshotRing.Kind.DAMAGED, nodeId, SnapshotExchange.NO_SNAPSHOT, 0, 0);
+    }
+
+    private boolean sendPart(
+            final int to,
+            final SnapshotId id,
+            final int number,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        return out.offerPart(to, id, number, buffer, offset, length);
+    }
+
+    // ---- Receiving
+
+    private void onOffer(final int from, final SnapshotId id, final long newLeastIndex) {
+        leastIndex = newLeastIndex;
+        unanswered = 0;
+        // The sender of this offer does not wait for the result of the previous transfer.
+        owedEnd = null;
+        try {
+            final SnapshotFile newest = store.latest();
+            if (newest != null && newest.head().index() >= leastIndex && !isWithdrawn(newest)) {
+                // The node could not install this snapshot yet, for example because of missing space.
+                end(SnapshotRing.Kind.RECEIVED, newest.id(), REST_TICKS);
+                return;
+            }
+            final SnapshotId begun = receiver.longestBegun(leastIndex);
+            begin(begun == null ? id : begun, prefersFollowers ? memberAfter(nodeId, from) : from);
+            if (begun != null && !begun.equals(id)) {
+                instead = id;
+                insteadAt = from;
+            }
+        } catch (final IOException e) {
+            fail(id, e);
+        }
+    }
+
+    /** Returns whether a snapshot is damaged, so that this node has to receive it again. */
+    private boolean isWithdrawn(final SnapshotFile newest) {
+        final StorageException damage = store.withdrawIfDamaged(newest);
+        if (damage != null) {
+            SnapshotEvents.damaged(nodeId, damage);
+        }
+        return damage != null;
+    }
+
+    private void begin(final SnapshotId id, final int from) {
+        instead = null;
+        try {
+            switch (receiver.begin(id)) {
+                case STARTED, RESUMED -> {
+                    SnapshotEvents.begins(nodeId, from, id, receiver.wantedPart());
+                    wanted = id;
+                    turnTo(from);
+                }
+                // The snapshot has already arrived.
+                case NOT_NEWER -> end(SnapshotRing.Kind.RECEIVED, id);
+                case IMPOSSIBLE -> end(SnapshotRing.Kind.FAILED, id);
+            }
+        } catch (final IOException e) {
+            fail(id, e);
+        }
+    }
+
+    /** Handles a member without the requested file. Its newest snapshot can be used instead if the index is sufficient. */
+    private void onGone(final int from, final SnapshotId other) {
+        final SnapshotId asked = wanted;
+        if (asked == null || from != sourceId) {
+            return;
+        }
+        if (other.index() >= leastIndex && !other.equals(asked)) {
+            instead = other;
+            insteadAt = from;
+        }
+        askAnother();
+    }
+
+    /**
+     * Handles a member that is not connected. In the first round, the next member is asked immediately. Later, the node waits, so that
+     * disconnected members have time to return.
+     */
+    private void onAway(final int from) {
+        if (from == sourceId && unanswered < nodeIds.get().length - 1) {
+            askAnother();
+        }
+    }
+
+    /** Handles a broken connection. Requests to that node are lost, even if it is connected again. */
+    private void onLeft(final int from) {
+        sender.forget(from);
+        if (from == sourceId) {
+            isInPart = false;
+            requests.restart();
+        }
+    }
+
+    /**
+     * Keeps waiting while any member is sending, even one that was asked earlier. The parts of another request would only wait behind those that
+     * are on their way.
+     */
+    private void onArriving(final boolean isIncomplete) {
+        if (wanted != null) {
+            isInPart = isIncomplete;
+            silentTicks = 0;
+            requests.onArriving();
+        }
+    }
+
+    private void onPart(final SnapshotId id, final int number, final int length) {
+        if (!id.equals(wanted)) {
+            return;
+        }
+        try {
+            final Received received = receiver.onPart(id, number, part, 0, length);
+            switch (received) {
+                case ACCEPTED -> {
+                    unanswered = 0;
+                    silentTicks = 0;
+                }
+                case COMPLETE -> {
+                    SnapshotEvents.received(nodeId, id);
+                    end(SnapshotRing.Kind.RECEIVED, id);
+                }
+                case DAMAGED, FOREIGN, RESTARTED -> {
+                    SnapshotEvents.partRefused(nodeId, sourceId, id, number, received.name());
+                    askAnother();
+                }
+                case NOT_WANTED, OTHER_SNAPSHOT -> {
+                    // The part is late or repeated.
+                }
+            }
+        } catch (final IOException e) {
+            fail(id, e);
+        }
+    }
+
+    private boolean ask() {
+        final SnapshotId id = wanted;
+        if (id == null
+                || !requests.isDue(receiver.wantedPart())
+                || !out.offer(SnapshotRing.Kind.PULL, sourceId, id, requests.fromPart(), requests.count())) {
+            return false;
+        }
+        requests.onAsked();
+        return true;
+    }
+
+    /** Asks the next member, because the current one has not answered or does not have the file. */
+    private void askAnother() {
+        final SnapshotId id = wanted;
+        if (id == null) {
+            return;
+        }
+        final boolean noMemberSendsIt = ++unanswered > Math.max(PATIENCE, nodeIds.get().length);
+        final SnapshotId other = instead;
+        if (other != null && (noMemberSendsIt || receiver.wantedPart() == 0)) {
+            unanswered = noMemberSendsIt ? 0 : unanswered;
+            begin(other, insteadAt);
+        } else if (noMemberSendsIt) {
+            SnapshotEvents.givenUp(nodeId, id, "no member sends it");
+            // All members may have answered immediately, and the leader would also make a new offer immediately. So
+            // wait before the report.
+            end(SnapshotRing.Kind.FAILED, id, REST_TICKS);
+        } else {
+            turnTo(memberAfter(sourceId, 0));
+        }
+    }
+
+    private void turnTo(final int memberId) {
+        sourceId = memberId;
+        isInPart = false;
+        silentTicks = 0;
+        requests.restart();
+    }
+
+    /** Returns the id of the next member that is not this node. If possible, it is also not the excluded one. */
+    private int memberAfter(final int memberId, final int leftOut) {
+        final int[] memberIds = nodeIds.get();
+        int position = 0;
+        while (position < memberIds.length && memberIds[position] != memberId) {
+            position++;
+        }
+        for (int i = 1; i <= memberIds.length; i++) {
+            final int next = memberIds[(position + i) % memberIds.length];
+            if (next != nodeId && next != leftOut) {
+                return next;
+            }
+        }
+        return leftOut;
+    }
+
+    private void fail(final SnapshotId id, final IOException e) {
+        if (e instanceof DiskFullException) {
+            lacksRoom.set(true);
+        }
+        SnapshotEvents.givenUp(nodeId, id, String.valueOf(e.getMessage()));
+        end(SnapshotRing.Kind.FAILED, id, REST_TICKS);
+    }
+
+    private void end(final SnapshotRing.Kind how, final SnapshotId id) {
+        end(how, id, 0);
+    }
+
+    private void end(final SnapshotRing.Kind how, final SnapshotId id, final int ticksLater) {
+        wanted = null;
+        owedEnd = how;
+        endedId = id;
+        silentTicks = 0;
+        restTicks = ticksLater;
+        tellEnd();
+    }
+
+    /** Reports the end of a transfer. This message must not be lost, because no other node asks for it again. */
+    private boolean tellEnd() {
+        final SnapshotRing.Kind how = owedEnd;
+        final SnapshotId id = endedId;
+        if (how == null || id == null || silentTicks < restTicks || !out.offer(how, sourceId, id, 0, 0)) {
+            return false;
+        }
+        owedEnd = null;
+        return true;
+    }
+}

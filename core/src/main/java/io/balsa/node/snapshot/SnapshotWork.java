@@ -1,0 +1,168 @@
+package io.balsa.node.snapshot;
+
+import io.balsa.client.EgressRing;
+import io.balsa.consensus.Raft;
+import io.balsa.log.LogOrigin;
+import io.balsa.log.SegmentedLog;
+import io.balsa.network.PeerOrigins;
+import io.balsa.network.SnapshotMessageHandler;
+import io.balsa.network.SnapshotPublisher;
+import io.balsa.snapshot.SnapshotConfig;
+import io.balsa.snapshot.SnapshotStore;
+import io.balsa.statemachine.ApplyAgent;
+import io.balsa.statemachine.SnapshotAgent;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.CompositeAgent;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Connects all parts of a node that handle snapshots. One half runs in the consensus duty cycle. The other half blocks for the disk and
+ * runs on a separate thread.
+ *
+ * <p>Threading: the package page shows both halves. The consensus duty cycle calls all methods, and the snapshot thread runs the {@link #agent}.
+ */
+public final class SnapshotWork {
+    private final SnapshotAgent writer;
+    private final SnapshotTransfer transfer;
+    private final SnapshotExchange exchange;
+    private final SnapshotKeeper keeper;
+    private final SnapshotRequests requests;
+    private final LogOrigin origin;
+    private final Agent agent;
+    private final ParkingIdle idleStrategy;
+
+    /**
+     * Creates both halves.
+     *
+     * @param nodeIds returns the ids of this node and its peers
+     * @param egress takes the answers to clients
+     * @param wakeConsensus wakes the duty cycle; called on the snapshot thread
+     */
+    public SnapshotWork(
+            final SnapshotPolicy policy,
+            final Supplier<int[]> nodeIds,
+            final NanoClock clock,
+            final SegmentedLog log,
+            final LogOrigin origin,
+            final SnapshotStore store,
+            final Raft raft,
+            final ApplyAgent apply,
+            final EgressRing egress,
+            final Runnable wakeConsensus) {
+        this.origin = origin;
+        final SnapshotRing in = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
+        final SnapshotRing out = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
+        writer = new SnapshotAgent(store, wakeConsensus);
+        transfer = new SnapshotTransfer(policy, nodeIds, clock, store, in, out, wakeConsensus);
+        final PacedSnapshotAgent paced =
+                new PacedSnapshotAgent(writer, clock, policy.writeBytesPerSecond());
+        idleStrategy = new ParkingIdle(() -> transfer.isUnderWay() || paced.isWaiting());
+        exchange = new SnapshotExchange(raft, store, in, out, idleStrategy::wake);
+        final SnapshotLoader loader = new SnapshotLoader(apply, wakeConsensus);
+        final OldSnapshots older = new OldSnapshots(policy.nodeId(), store, idleStrategy::wake);
+        final LongSupplier stateIndex = () -> Math.max(log.baseIndex(), apply.appliedIndex());
+        origin.beforeOtherLog(() -> store.discardAfter(stateIndex.getAsLong()));
+        final SnapshotSpace space = new SnapshotSpace(
+                store, writer, clock, policy.segmentBytes(), log::bytesUntil, stateIndex);
+        if (policy.everyEntries() > 0) {
+            log.limitNewFiles(space::newFileBytes);
+        }
+        keeper = new SnapshotKeeper(
+                policy, raft, log, origin, store, apply, writer, loader, older, space, idleStrategy::wake);
+        final SnapshotReads reads = new SnapshotReads(
+                store, clock, egress, policy.maxResponseBytes(), idleStrategy::wake, wakeConsensus);
+        requests = new SnapshotRequests(apply, keeper, reads, egress);
+        agent = new CompositeAgent(transfer, loader, older, space, paced, reads);
+    }
+
+    /** Returns the handler for messages of other nodes. */
+    public SnapshotMessageHandler messages() {
+        return exchange;
+    }
+
+    /**
+     * Sets the connection to other nodes. Called before the first duty cycle.
+     *
+     * @param onMembership called when a received snapshot may have changed the membership
+     */
+    public void connect(final SnapshotPublisher peers, final PeerOrigins peerOrigins, final Runnable onMembership) {
+        exchange.connect(
+                peers,
+                file -> {
+                    final SnapshotKeeper.Installation installation = keeper.install(file);
+                    onMembership.run();
+                    return installation;
+                },
+                () -> want(0),
+                leaderId -> origin.onSnapshotAwaited(peerOrigins.committedOriginOf(leaderId)),
+                memberId -> origin.isOtherThanAwaited(peerOrigins.committedOriginOf(memberId)));
+    }
+
+    /**
+     * Offers the newest snapshot to a member. If it is too old, requests a new one.
+     *
+     * @return minimum index that the member will have after the snapshot, or 0
+     */
+    public long offer(final int peerId, final long term, final long minIndex) {
+        if (exchange.isTooOld(peerId)) {
+            return 0;
+        }
+        final long index = exchange.offer(peerId, term, minIndex);
+        if (index == 0 && keeper.newestIndex() < Math.max(minIndex, 1)) {
+            // Otherwise, the offer could not be sent now, and a newer snapshot would not change that.
+            want(minIndex);
+        }
+        return index;
+    }
+
+    /** Requests a snapshot with at least this index, as soon as there are new entries. */
+    public void want(final long minIndex) {
+        keeper.want(minIndex);
+    }
+
+    /** Returns the requests of clients for snapshots. */
+    public SnapshotRequests requests() {
+        return requests;
+    }
+
+    /** Returns the index of the newest snapshot, or 0 if there is none yet. */
+    public long newestIndex() {
+        return keeper.newestIndex();
+    }
+
+    /** Returns the index of the last failed snapshot, or 0 if none has failed since the last request. */
+    public long failedIndex() {
+        return keeper.failedIndex();
+    }
+
+    /** Called for each tick. */
+    public void tick() {
+        if (transfer.takeLackOfRoom()) {
+            keeper.onNoRoomToReceive();
+        }
+        keeper.tick();
+    }
+
+    /** Does the work of the consensus thread. */
+    public int doWork() {
+        return exchange.doWork() + requests.doWork() + keeper.doWork();
+    }
+
+    /** Returns whether the snapshot thread has results for the consensus thread. */
+    public boolean isPending() {
+        return exchange.isPending() || requests.isPending() || keeper.isPending();
+    }
+
+    /** Returns the agent for the snapshot thread. */
+    public Agent agent() {
+        return agent;
+    }
+
+    /** Returns the idle strategy for the snapshot thread. */
+    public IdleStrategy idleStrategy() {
+        return idleStrategy;
+    }
+}

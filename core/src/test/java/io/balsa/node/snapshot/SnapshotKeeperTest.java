@@ -1,0 +1,115 @@
+package io.balsa.node.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.client.EgressRing;
+import io.balsa.codec.EntryType;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.RecoveredState;
+import io.balsa.consensus.TermTable;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.disk.SimDisk;
+import io.balsa.kv.KvStateMachine;
+import io.balsa.log.DataDirectory;
+import io.balsa.log.LogConfig;
+import io.balsa.log.SegmentedLog;
+import io.balsa.snapshot.SnapshotConfig;
+import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotStore;
+import io.balsa.snapshot.SnapshotWriter;
+import io.balsa.statemachine.ApplyAgent;
+import io.balsa.statemachine.ReadQueue;
+import io.balsa.statemachine.SessionTable;
+import io.balsa.statemachine.SnapshotAgent;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A follower has applied its only entry. Tests what it does while another thread loads a snapshot. */
+class SnapshotKeeperTest {
+    private static final Path PATH = Path.of("/data");
+    private static final Membership MEMBERS = Membership.ofVoters(1, 2, 3);
+    private static final int SEGMENT_BYTES = LogConfig.MIN_SEGMENT_BYTES;
+    private static final int RESPONSE_BYTES = 1024;
+
+    private final SimDisk disk = new SimDisk();
+    private final DataDirectory directory = DataDirectory.open(
+            disk, PATH, 7, 1, 1, new LogConfig(SEGMENT_BYTES, LogConfig.MIN_BUFFER_BYTES), MEMBERS.voters());
+    private final SegmentedLog log = directory.openLog();
+    private final SnapshotStore store = SnapshotStore.open(disk, PATH, directory.identity(), SnapshotConfig.defaults(), 0);
+    private final SnapshotAgent writer = new SnapshotAgent(store, () -> {});
+    private final ApplyAgent apply = new ApplyAgent(
+            log.newCursor(),
+            new KvStateMachine(),
+            new SessionTable(0),
+            (index, buffer, offset, length) -> {},
+            new ReadQueue(ReadQueue.minCapacity(0), 0),
+            new EgressRing(1 << 16),
+            0,
+            1,
+            RESPONSE_BYTES);
+    private final SnapshotKeeper keeper = newKeeper();
+
+    @AfterEach
+    void close() {
+        CloseHelper.closeAll(writer::onClose, apply::onClose, log, directory);
+    }
+
+    @Test
+    void shouldTakeASnapshotThatAMemberNeeds() {
+        keeper.want(0);
+        keeper.doWork();
+
+        assertThat(writer.isBusy()).isTrue();
+    }
+
+    /** Another thread is changing the state. The received snapshot turned out to be damaged after it was opened. */
+    @Test
+    void shouldTakeNoSnapshotWhileOneIsBeingLoaded() {
+        apply.awaitRestore();
+
+        keeper.want(0);
+        keeper.doWork();
+
+        assertThat(writer.isBusy()).isFalse();
+    }
+
+    /**
+     * If the connection breaks before the leader gets the result of the first snapshot, it offers another one. It sends no entries until it
+     * gets an answer.
+     */
+    @Test
+    void shouldAnswerImmediatelyWhenASnapshotIsNotNeededAgain() throws IOException {
+        final SnapshotFile received;
+        try (SnapshotWriter file = store.newWriter(store.nextHead(1, 1, MEMBERS))) {
+            received = file.publish();
+        }
+        apply.awaitRestore();
+
+        assertThat(keeper.install(received)).isEqualTo(SnapshotKeeper.Installation.DONE);
+    }
+
+    private SnapshotKeeper newKeeper() {
+        log.append(1, 1, EntryType.NO_OP, new UnsafeBuffer(0, 0), 0, 0);
+        apply.onCommit(1);
+        apply.doWork();
+        final TermTable terms = new TermTable(0, 0);
+        terms.append(1, 1);
+        return new SnapshotKeeper(
+                new SnapshotPolicy(1, 1_000, Long.MAX_VALUE, 0, SEGMENT_BYTES, 0, 0, false, 0, RESPONSE_BYTES),
+                new Raft(RaftConfig.builder(1).build(), new RecoveredState(MEMBERS, 1, 0, terms, 1, 1, 0)),
+                log,
+                directory.openOrigin(log, () -> 0),
+                store,
+                apply,
+                writer,
+                new SnapshotLoader(apply, () -> {}),
+                new OldSnapshots(1, store, () -> {}),
+                new SnapshotSpace(store, writer, () -> 0, SEGMENT_BYTES, index -> 0, log::baseIndex),
+                () -> {});
+    }
+}
