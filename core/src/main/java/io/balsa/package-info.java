@@ -14,7 +14,7 @@
  *      6b the same bytes to peers network/PeerPublisher
  *   7  follower side              network/PeerDispatcher -> Raft.onAppendRequest -> LogStore.append -> sync -> answer
  *   8  quorum, commit index       Leader -> ProgressTracker -> JointQuorum
- *   9  apply                      statemachine/ApplyAgent -> StateMachine.apply
+ *   9  apply                      apply/ApplyAgent -> StateMachine.apply
  *   10 response                   client/EgressRing -> gateway/ReplyRouter -> ReplyWriter
  * </pre>
  *

@@ -49,8 +49,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ArchitectureTest {
 
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
+            entry("apply", List.of("client", "codec", "disk", "log", "snapshot", "statemachine")),
             entry("archive", List.of("codec", "disk", "log", "snapshot")),
-            entry("backup", List.of("archive", "client", "codec", "consensus", "disk", "log", "node", "snapshot", "statemachine")),
+            entry("backup", List.of("apply", "archive", "client", "codec", "consensus", "disk", "log", "node", "snapshot", "statemachine")),
             entry("client", List.of("codec", "link", "monitoring", "tls")),
             entry("codec", List.of("consensus")),
             entry("consensus", List.of()),
@@ -61,12 +62,13 @@ class ArchitectureTest {
             entry("monitoring", List.of()),
             entry("network", List.of("codec", "consensus", "link", "log", "monitoring", "snapshot", "tls")),
             entry("snapshot", List.of("codec", "consensus", "disk")),
-            entry("statemachine", List.of("client", "codec", "disk", "log", "snapshot")),
+            entry("statemachine", List.of("snapshot")),
             entry("tls", List.of("disk", "monitoring")),
             entry("typed", List.of("client", "snapshot", "statemachine")),
             entry(
                     "node",
                     List.of(
+                            "apply",
                             "archive",
                             "client",
                             "codec",

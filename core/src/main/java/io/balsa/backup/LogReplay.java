@@ -1,5 +1,9 @@
 package io.balsa.backup;
 
+import io.balsa.apply.AppliedSnapshot;
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ReadQueue;
+import io.balsa.apply.SessionTable;
 import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
@@ -9,10 +13,6 @@ import io.balsa.log.LogCursor;
 import io.balsa.node.NodeSetting;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
-import io.balsa.statemachine.AppliedSnapshot;
-import io.balsa.statemachine.ApplyAgent;
-import io.balsa.statemachine.ReadQueue;
-import io.balsa.statemachine.SessionTable;
 import io.balsa.statemachine.StateMachine;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
@@ -103,7 +103,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
     }
 
     /**
-     * Returns a view of the state, which a {@link io.balsa.statemachine.SnapshotAgent} can write, or null if the state machine does not support
+     * Returns a view of the state, which a {@link io.balsa.apply.SnapshotAgent} can write, or null if the state machine does not support
      * snapshots.
      */
     @Nullable

@@ -1,5 +1,8 @@
 package io.balsa.backup;
 
+import io.balsa.apply.AppliedSnapshot;
+import io.balsa.apply.SnapshotAgent;
+import io.balsa.apply.SnapshotResult;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
@@ -9,10 +12,7 @@ import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
-import io.balsa.statemachine.AppliedSnapshot;
 import io.balsa.statemachine.SessionSummary;
-import io.balsa.statemachine.SnapshotAgent;
-import io.balsa.statemachine.SnapshotResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.Raft;
-import io.balsa.statemachine.ApplyAgent;
 import java.util.function.IntPredicate;
 
 /**

@@ -1,5 +1,7 @@
 package io.balsa.node;
 
+import io.balsa.apply.AdministratorCheck;
+import io.balsa.apply.ApplyAgent;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.sbe.client.ClusterOperation;
@@ -7,8 +9,6 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
-import io.balsa.statemachine.AdministratorCheck;
-import io.balsa.statemachine.ApplyAgent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

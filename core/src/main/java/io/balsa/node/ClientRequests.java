@@ -1,5 +1,7 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ReadQueue;
 import io.balsa.client.EgressRing;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.ResponseStatus;
@@ -17,8 +19,6 @@ import io.balsa.log.LogStore;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import io.balsa.node.snapshot.SnapshotRequests;
-import io.balsa.statemachine.ApplyAgent;
-import io.balsa.statemachine.ReadQueue;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;

@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.sbe.entry.MessageHeaderEncoder;
@@ -9,7 +10,6 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.log.LogStore;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
-import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.StateMachine;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -1,10 +1,10 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
-import io.balsa.statemachine.ApplyAgent;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,12 +1,12 @@
 package io.balsa.node;
 
+import io.balsa.apply.MembershipHandler;
 import io.balsa.codec.MembershipCodec;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChanger;
 import io.balsa.consensus.membership.MembershipRefusedException;
-import io.balsa.statemachine.MembershipHandler;
 import org.agrona.DirectBuffer;
 
 /**

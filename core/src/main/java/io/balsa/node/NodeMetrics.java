@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
 import io.balsa.client.GatewayCounters;
 import io.balsa.consensus.Role;
 import io.balsa.log.LogSyncAgent;
@@ -7,7 +8,6 @@ import io.balsa.monitoring.Metric;
 import io.balsa.monitoring.TimeHistogram;
 import io.balsa.network.NetworkCounter;
 import io.balsa.network.NetworkCounters;
-import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.StateMemory;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ReadQueue;
+import io.balsa.apply.SessionTable;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
 import io.balsa.client.IngressRing;
@@ -26,9 +29,6 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.network.SnapshotPublisher;
 import io.balsa.network.Transport;
 import io.balsa.node.snapshot.SnapshotWork;
-import io.balsa.statemachine.ApplyAgent;
-import io.balsa.statemachine.ReadQueue;
-import io.balsa.statemachine.SessionTable;
 import io.balsa.statemachine.StateMachine;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

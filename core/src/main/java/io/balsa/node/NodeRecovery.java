@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.TermTable;
 import io.balsa.consensus.membership.Membership;
@@ -17,7 +18,6 @@ import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotStore;
-import io.balsa.statemachine.ApplyAgent;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;

@@ -34,7 +34,7 @@ public enum NodeSetting {
     APPEND_BUFFER_BYTES("append.buffer.bytes", 4 << 20, 64 << 10, 256 << 20, "bytes of entries not yet written"),
     /** Maximum length of a command or query. */
     MAX_COMMAND_BYTES("max.command.bytes", 64 << 10, 16, EntryFrame.MAX_COMMAND_LENGTH, "bytes in a command or query"),
-    /** Maximum length of a response. The value of the leader limits stored responses, see {@link io.balsa.statemachine}. */
+    /** Maximum length of a response. The value of the leader limits stored responses, see the package {@code io.balsa.apply}. */
     MAX_RESPONSE_BYTES("max.response.bytes", 64 << 10, 16, 8 << 20, "bytes in a response"),
     /** A power of two. A command may use an eighth of it. */
     INGRESS_RING_BYTES("ingress.ring.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes of the ring before consensus"),

@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
+import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
@@ -9,7 +10,6 @@ import io.balsa.log.LogSyncAgent;
 import io.balsa.log.LogUsage;
 import io.balsa.log.SegmentedLog;
 import io.balsa.node.snapshot.SnapshotWork;
-import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.StateMachine;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;

@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.TermStart;
@@ -13,7 +14,6 @@ import io.balsa.log.LogSyncAgent;
 import io.balsa.network.PeerPublisher;
 import io.balsa.network.Transport;
 import io.balsa.node.snapshot.SnapshotWork;
-import io.balsa.statemachine.ApplyAgent;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**

@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.apply.SessionTable;
 import io.balsa.codec.EntryFrame;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.network.PeerPublisher;
@@ -7,7 +8,6 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.network.SnapshotPublisher;
 import io.balsa.node.snapshot.SnapshotPolicy;
 import io.balsa.snapshot.SnapshotConfig;
-import io.balsa.statemachine.SessionTable;
 import io.balsa.statemachine.StateMachine;
 import java.util.concurrent.TimeUnit;
 

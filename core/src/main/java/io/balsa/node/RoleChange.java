@@ -1,8 +1,8 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
 import io.balsa.client.EgressRing;
 import io.balsa.consensus.Role;
-import io.balsa.statemachine.ApplyAgent;
 
 /**
  * Informs the parts of a node that its role or its leader has changed.

@@ -1,10 +1,10 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.SessionUsers;
 import io.balsa.client.ClientPort;
 import io.balsa.client.SessionGuard;
 import io.balsa.log.LogStore;
-import io.balsa.statemachine.ApplyAgent;
-import io.balsa.statemachine.SessionUsers;
 import io.balsa.tls.TlsMode;
 import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.StateHashes;
 import io.balsa.client.StateDifference;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.consensus.Raft;
 import io.balsa.network.PeerOrigins;
 import io.balsa.network.PeerPublisher;
 import io.balsa.network.StateHashHandler;
-import io.balsa.statemachine.ApplyAgent;
-import io.balsa.statemachine.StateHashes;
 import io.balsa.statemachine.StateMachine;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
 import io.balsa.client.ReadMode;
 import io.balsa.consensus.Raft;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
-import io.balsa.statemachine.ApplyAgent;
 import org.agrona.concurrent.NanoClock;
 
 /**

@@ -1,7 +1,7 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
 import io.balsa.node.snapshot.SnapshotWork;
-import io.balsa.statemachine.ApplyAgent;
 import org.agrona.concurrent.NanoClock;
 
 /**

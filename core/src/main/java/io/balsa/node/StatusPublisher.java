@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.apply.ApplyAgent;
 import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.consensus.Raft;
@@ -9,7 +10,6 @@ import io.balsa.log.LogSyncAgent;
 import io.balsa.log.LogUsage;
 import io.balsa.monitoring.TimeDistribution;
 import io.balsa.node.snapshot.SnapshotWork;
-import io.balsa.statemachine.ApplyAgent;
 
 /**
  * Publishes the progress of core, log and state: to other threads through {@link NodeStatus}, and to clients in a status reply.

@@ -1,7 +1,7 @@
 package io.balsa.node;
 
+import io.balsa.apply.ReadQueue;
 import io.balsa.node.snapshot.SnapshotRequests;
-import io.balsa.statemachine.ReadQueue;
 
 /**
  * Everything that waits until the core has confirmed a read index: queries, requests for a snapshot, and the proof that the state is new.

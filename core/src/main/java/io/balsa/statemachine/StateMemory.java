@@ -80,7 +80,7 @@ public final class StateMemory implements AutoCloseable {
      *
      * @param alignment alignment of the address outside the heap, a power of two
      */
-    static ByteBuffer collected(final int bytes, final int alignment) {
+    public static ByteBuffer collected(final int bytes, final int alignment) {
         if (isExhausted(bytes + alignment)) {
             return ByteBuffer.allocate(bytes);
         }

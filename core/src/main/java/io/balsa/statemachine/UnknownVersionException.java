@@ -5,13 +5,10 @@ package io.balsa.statemachine;
  * {@link ApplyException} that stops the node.
  */
 public final class UnknownVersionException extends IllegalStateException {
-    /** The reason why the node stops, and what to do. */
-    static final String ADVICE =
-            "it would misread the commands that follow. Start it with the release that the other nodes run";
-
     private static final long serialVersionUID = 1L;
 
-    UnknownVersionException(final String message) {
+    /** Creates the exception. The message names what is unknown. */
+    public UnknownVersionException(final String message) {
         super(message);
     }
 }

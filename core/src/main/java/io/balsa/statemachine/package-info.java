@@ -1,146 +1,19 @@
 /**
- * Applies committed commands to the state machine, exactly once, and executes linearizable queries.
+ * What a service implements, and what it gets from its node.
  *
- * <p>Users implement {@link io.balsa.statemachine.StateMachine}. It reads commands from a {@link io.balsa.statemachine.CommittedCommand}
- * and writes responses to a {@link io.balsa.statemachine.ResponseWriter}. {@link io.balsa.statemachine.ApplyAgent} calls the state machine
- * for each committed entry of the log. {@link io.balsa.statemachine.SessionTable} detects repeated commands, and
- * {@link io.balsa.statemachine.ReadQueue} holds queries until they may be executed.
+ * <p>A service is a {@link io.balsa.statemachine.StateMachine}. It reads commands from a {@link io.balsa.statemachine.CommittedCommand} and
+ * writes responses to a {@link io.balsa.statemachine.ResponseWriter}. All nodes apply the same commands in the same order, each one exactly
+ * once. A {@link io.balsa.statemachine.StateSnapshot} saves the state, so that the node can delete old log entries.
  *
- * <pre>{@code
- *                 commit index                                 read id, index
- *                      |                                             |
- *   log ---- committed entries ---> ApplyAgent <--- queries --- ReadQueue
- *                                    |  |    |
- *                     admit, complete|  |    | one reply at a time
- *                                    v  |    v
- *                        SessionTable   |   egress ring ---> gateway ---> client
- *                                       v
- *                                  StateMachine
- * }</pre>
- *
- * <h2>Exactly once (Raft dissertation, section 6.3)</h2>
- *
- * <p>Raft alone applies a command at least once. A client without a response does not know whether its command was committed. It sends the
- * command again, perhaps to another leader, so the log may contain it twice.
- *
- * <p>Therefore a client opens a session and numbers its commands in it. The id of a session is the index of the entry that opened it. Each
- * replica has a {@code SessionTable} and applies only commands whose pair of session and sequence number is new. For a repeated command, it
- * returns the stored reply. Three rules limit the memory for this:
+ * <p>Two interfaces add more, and a state machine may implement both:
  *
  * <ul>
- *   <li>Each command contains the sequence number up to which the client has received all replies. The replicas delete these replies. A
- *       repetition of such a command is rejected as {@code REPLY_EVICTED} and never applied.
- *   <li>A session may be ahead of that number by at most its window. Inside the window, commands may be in the log in any order, which
- *       happens after a client has sent them again. Commands after the window are rejected as {@code WINDOW_EXCEEDED}.
- *   <li>The number of sessions and the bytes of replies are limited. If a limit is exceeded, the least recently used session is evicted.
- *       Its later commands are rejected as {@code SESSION_UNKNOWN}, and its client must treat the outcome of all commands without a reply
- *       as unknown.
+ *   <li>A {@link io.balsa.statemachine.TimedStateMachine} gets a time that is the same on all nodes, and {@link io.balsa.statemachine.Timers}.
+ *   <li>A {@link io.balsa.statemachine.SessionStateMachine} learns which client sessions open and end, and can send them
+ *       {@link io.balsa.statemachine.Events}.
  * </ul>
  *
- * <p>All replicas must make the same decisions, otherwise some would apply a command that others reject. So each decision depends only on
- * the log. The limits are in the entry that opens a session, "recently used" means the position in the log, and no clock is used.
- *
- * <p>Responses are part of the replicated state, and so is their maximum length. This limit is in the log with the other ones. If the
- * buffers of a node are smaller than a response, the node stores the response but answers {@code RESPONSE_TOO_LARGE}.
- *
- * <p>Members of the first release ignore the limit in the log and use {@code max.response.bytes}. So the start of the limit depends on the
- * cluster:
- *
- * <ul>
- *   <li>If the first entry of the log has an {@link io.balsa.log.LogOrigin origin}, a later release has created the log. The limit is then
- *       valid from that entry on.
- *   <li>In an older log, the limit starts with the first session that is opened while all members are connected and support it. Until then,
- *       {@code max.response.bytes} must be the same on all nodes and must not change.
- * </ul>
- *
- * <h2>Versions of commands</h2>
- *
- * <p>During a rolling upgrade, old and new builds of a state machine apply the same log. A new command would make their states differ. So
- * each state machine names the newest command version that it can apply ({@code StateMachine.commandVersion}), and the log contains the
- * active version:
- *
- * <pre>
- *   log    ... | command | command | VERSION 1 | command | ...
- *                 as version 0                    as version 1, on every node
- * </pre>
- *
- * <p>The leader appends that entry as soon as all members can apply the version ({@code io.balsa.node.CommandVersions}). The state machine
- * reads the version from each command and does not store it. Snapshots contain it.
- *
- * <p>A node with an older state machine can still receive such a log, for example if it returned to its old build. It stops at the entry or
- * at the snapshot and reports the reason. The first release stops there, too, because it does not know the type of the entry, and it
- * rejects such a snapshot.
- *
- * <h2>Time and timers</h2>
- *
- * <p>A {@link io.balsa.statemachine.TimedStateMachine} gets the time from the log, so it is the same on all nodes:
- *
- * <pre>
- *   log    ... | TIME 12:00:00.000 | command | command | TIME 12:00:00.003 | command | ...
- *                                                         timers until .003 expire here, on every node
- * </pre>
- *
- * <p>The leader appends such an entry before commands, at most once per duty cycle and millisecond, and when a timer has expired
- * ({@code io.balsa.node.LeaderClock}). An entry with an earlier time than the current one has no effect. The timers of one entry expire one
- * by one, like commands, so a node with many of them still answers its members.
- *
- * <p>Clock and timers are in the snapshots, before the sessions. Without a {@code TimedStateMachine}, log and snapshots contain neither.
- *
- * <h2>Sessions</h2>
- *
- * <p>A {@link io.balsa.statemachine.SessionStateMachine} learns which sessions open and end. A session ends because its client closes it, or
- * because it is evicted. Both depend only on the log, so the state machine may change its state. If it is a {@code TimedStateMachine}, too, the
- * leader also sets the clock before these entries.
- *
- * <h2>Events</h2>
- *
- * <p>The state machine can send {@link io.balsa.statemachine.Events} to sessions. Every replica numbers and keeps them, so a client can get them
- * from each leader:
- *
- * <pre>{@code
- *   client                                  node
- *     | ReceiveEvents after 7                 |
- *     |======================================>|  waits until there is an event 8
- *     |                    Reply: 8, 9 and 10 |
- *     |<======================================|
- *     | ReceiveEvents after 10                |
- *     |======================================>|
- * }</pre>
- *
- * <p>The log contains no acknowledgements. Each session keeps its newest events up to a limit, which follows from the limits in the log. So all
- * replicas delete the same events. The request waits like a query before it reaches the state, so a new leader knows the session and all events
- * that the client has seen.
- *
- * <p>Snapshots contain the events before the sessions. Without events, they are the same as before.
- *
- * <h2>Linearizable reads (section 6.4)</h2>
- *
- * <p>A query is not written to the log. The leader remembers its commit index and asks a majority to confirm that it is still the leader.
- * It then waits until it has applied the log up to this index. So the query sees all commands that were acknowledged before it arrived.
- *
- * <p>A follower asks its leader for these first steps, and then waits until it has applied the log itself. For each query, the consensus
- * core reports the index that must be applied first, or that the query cannot be executed. {@code ReadQueue} holds the query until then.
- * Each query gets exactly one response, which may be {@code NOT_LEADER}.
- *
- * <p>A query with another {@link io.balsa.client.ReadMode} does not wait in the queue if the current state is new enough for it.
- *
- * <h2>Snapshots (Raft paper, section 7)</h2>
- *
- * <pre>
- *   apply thread      ApplyAgent.beginSnapshot: sessions copied, StateMachine.beginSnapshot      awaitRestore: applies nothing
- *                            |  AppliedSnapshot                                                        |
- *                            v                                                                         v
- *   snapshot thread   SnapshotAgent: a piece per cycle ---> SnapshotWriter ... SnapshotStore ... SnapshotReader ---> restore
- * </pre>
- *
- * <p>A snapshot contains the sessions and the state at the same index, so commands are still applied exactly once after it was loaded. The
- * apply thread only copies the sessions and waits until the state machine has created a view of its state. It then continues to apply
- * commands while the view is written. If loading a snapshot fails half-way, the node never applies anything again.
- *
- * <p>A snapshot must not load a new class of Agrona buffers. If a process has loaded only {@code UnsafeBuffer}, the JIT compiler calls its
- * methods directly. If another class is loaded later, such as {@code ExpandableArrayBuffer}, the JVM discards all compiled code that relied
- * on this. That is the whole commit path, and clients wait until it is compiled again. Balsa itself uses only one class. A state machine
- * that needs another one should create an instance in its constructor.
+ * <p>The internal package {@code io.balsa.apply} calls the state machine, and explains how these guarantees are kept.
  *
  * <h2>Memory</h2>
  *
@@ -151,10 +24,12 @@
  * make the state larger, while queries and deletions continue. If a node has less memory than its leader, {@code StateMemory} uses more
  * memory than its limit.
  *
- * <h2>Back-pressure</h2>
+ * <h2>Buffers in snapshots</h2>
  *
- * <p>An entry is applied once, but the ring for responses may have no space for its reply. At most one reply waits, and meanwhile the node
- * applies no entry and executes no query. The gateway always empties the ring, even if clients are slow, so the wait ends.
+ * <p>A snapshot must not load a new class of Agrona buffers. If a process has loaded only {@code UnsafeBuffer}, the JIT compiler calls its
+ * methods directly. If another class is loaded later, such as {@code ExpandableArrayBuffer}, the JVM discards all compiled code that relied
+ * on this. That is the whole commit path, and clients wait until it is compiled again. Balsa itself uses only one class. A state machine
+ * that needs another one should create an instance in its constructor.
  */
 @NullMarked
 package io.balsa.statemachine;

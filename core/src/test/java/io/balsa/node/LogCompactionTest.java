@@ -2,10 +2,10 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.apply.SnapshotAgent;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
-import io.balsa.statemachine.SnapshotAgent;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
 import java.io.IOException;

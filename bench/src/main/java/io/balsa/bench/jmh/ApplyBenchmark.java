@@ -1,9 +1,9 @@
 package io.balsa.bench.jmh;
 
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ReadQueue;
+import io.balsa.apply.SessionTable;
 import io.balsa.client.EgressRing;
-import io.balsa.statemachine.ApplyAgent;
-import io.balsa.statemachine.ReadQueue;
-import io.balsa.statemachine.SessionTable;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

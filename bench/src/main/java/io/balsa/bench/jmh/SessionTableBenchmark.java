@@ -1,8 +1,8 @@
 package io.balsa.bench.jmh;
 
+import io.balsa.apply.Admission;
+import io.balsa.apply.SessionTable;
 import io.balsa.client.ResponseStatus;
-import io.balsa.statemachine.Admission;
-import io.balsa.statemachine.SessionTable;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -1,11 +1,11 @@
 package io.balsa.bench.jmh;
 
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ReadQueue;
+import io.balsa.apply.SessionTable;
 import io.balsa.client.EgressRing;
-import io.balsa.statemachine.ApplyAgent;
 import io.balsa.statemachine.CommittedCommand;
-import io.balsa.statemachine.ReadQueue;
 import io.balsa.statemachine.ResponseWriter;
-import io.balsa.statemachine.SessionTable;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.balsa.node.snapshot;
 
-import io.balsa.statemachine.SnapshotAgent;
+import io.balsa.apply.SnapshotAgent;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;

@@ -1,5 +1,9 @@
 package io.balsa.node.snapshot;
 
+import io.balsa.apply.AppliedSnapshot;
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.SnapshotAgent;
+import io.balsa.apply.SnapshotResult;
 import io.balsa.codec.EntryFrame;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
@@ -12,10 +16,6 @@ import io.balsa.log.LogStore;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotStore;
-import io.balsa.statemachine.AppliedSnapshot;
-import io.balsa.statemachine.ApplyAgent;
-import io.balsa.statemachine.SnapshotAgent;
-import io.balsa.statemachine.SnapshotResult;
 import io.balsa.statemachine.StateMemory;
 
 /**

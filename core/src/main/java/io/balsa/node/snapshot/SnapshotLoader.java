@@ -1,7 +1,7 @@
 package io.balsa.node.snapshot;
 
+import io.balsa.apply.ApplyAgent;
 import io.balsa.snapshot.SnapshotReader;
-import io.balsa.statemachine.ApplyAgent;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;

@@ -1,11 +1,11 @@
 package io.balsa.node.snapshot;
 
+import io.balsa.apply.AdministratorCheck;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.disk.DiskFile;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
-import io.balsa.statemachine.AdministratorCheck;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

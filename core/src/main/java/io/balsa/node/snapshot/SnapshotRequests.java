@@ -1,11 +1,11 @@
 package io.balsa.node.snapshot;
 
+import io.balsa.apply.AdministratorCheck;
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ReadQueue;
 import io.balsa.client.EgressRing;
 import io.balsa.client.ResponseStatus;
 import io.balsa.codec.ClientFrame;
-import io.balsa.statemachine.AdministratorCheck;
-import io.balsa.statemachine.ApplyAgent;
-import io.balsa.statemachine.ReadQueue;
 import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 

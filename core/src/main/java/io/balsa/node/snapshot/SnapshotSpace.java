@@ -1,8 +1,8 @@
 package io.balsa.node.snapshot;
 
+import io.balsa.apply.SnapshotAgent;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
-import io.balsa.statemachine.SnapshotAgent;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

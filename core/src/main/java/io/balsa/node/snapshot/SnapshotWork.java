@@ -1,5 +1,7 @@
 package io.balsa.node.snapshot;
 
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.SnapshotAgent;
 import io.balsa.client.EgressRing;
 import io.balsa.consensus.Raft;
 import io.balsa.log.LogOrigin;
@@ -9,8 +11,6 @@ import io.balsa.network.SnapshotMessageHandler;
 import io.balsa.network.SnapshotPublisher;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotStore;
-import io.balsa.statemachine.ApplyAgent;
-import io.balsa.statemachine.SnapshotAgent;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.concurrent.Agent;

@@ -2,6 +2,10 @@ package io.balsa.node.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.apply.ApplyAgent;
+import io.balsa.apply.ReadQueue;
+import io.balsa.apply.SessionTable;
+import io.balsa.apply.SnapshotAgent;
 import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
 import io.balsa.consensus.Raft;
@@ -18,10 +22,6 @@ import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
-import io.balsa.statemachine.ApplyAgent;
-import io.balsa.statemachine.ReadQueue;
-import io.balsa.statemachine.SessionTable;
-import io.balsa.statemachine.SnapshotAgent;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.agrona.CloseHelper;

@@ -2,13 +2,13 @@ package io.balsa.node.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.apply.SnapshotAgent;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
-import io.balsa.statemachine.SnapshotAgent;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which member sends a snapshot, and what happens if it does not answer. Node 1 is the leader, and node 3 needs a snapshot. */
 class SnapshotTransferTest {
-    private static final long ELECTION_TIMEOUT_NS = 150_000_000L;
+    private static final long ELECTION_TIMEOUT_NS = 400_000_000L;
     private static final int CHUNK = SnapshotConfig.MIN_CHUNK_LENGTH;
     private static final int STATE_LENGTH = 40 * CHUNK;
     /** Length of the head, the chunks with their headers, and the end. */

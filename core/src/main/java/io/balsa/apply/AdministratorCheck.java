@@ -1,0 +1,52 @@
+package io.balsa.apply;
+
+import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.statemachine.StateMachine;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the state machine whether a client may administer the cluster, see {@link StateMachine#checkAdministrator}.
+ *
+ * <p>Threading: the thread that runs the {@link ApplyAgent}, between calls of {@link ApplyAgent#doWork}.
+ */
+public final class AdministratorCheck {
+    private final StateMachine stateMachine;
+    private final ApplyAgent apply;
+
+    AdministratorCheck(final StateMachine stateMachine, final ApplyAgent apply) {
+        this.stateMachine = stateMachine;
+        this.apply = apply;
+    }
+
+    /** Returns whether the state machine can decide now. It cannot while it loads a snapshot. */
+    public boolean isPossible() {
+        return !apply.isAwaitingRestore();
+    }
+
+    /**
+     * Returns whether the state contains everything that was acknowledged before a term. Otherwise, it may lack the login of a client.
+     *
+     * @param term the current term of a leader
+     */
+    public boolean isCurrent(final long term) {
+        return apply.appliedTerm() == term;
+    }
+
+    /**
+     * Returns why a client may not administer the cluster, or null if it may. Call this only if the check {@link #isPossible}.
+     *
+     * @param credentials what the client has sent to prove who it is
+     */
+    public @Nullable String whyNot(final long connectionId, final byte[] credentials) {
+        try {
+            stateMachine.checkAdministrator(apply.users().ofConnection(connectionId), credentials);
+            return null;
+        } catch (final CommandRejectedException e) {
+            return String.valueOf(e.getMessage());
+        } catch (final Throwable e) {
+            // A client must not be able to stop the node.
+            MachineCalls.throwUnlessHarmless(e);
+            return "the state machine could not decide who may administer the cluster: cause=" + MachineCalls.textOf(e);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.balsa.apply;
+
+import io.balsa.snapshot.SnapshotHead;
+import io.balsa.snapshot.SnapshotSink;
+import io.balsa.statemachine.StateSnapshot;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a replica at its applied index: first clock and timers if there are any, then the sessions, then the state machine. All are
+ * from the same index, so commands are still applied exactly once after the snapshot was loaded.
+ *
+ * <p>Threading: created by the apply thread, then used and closed by one other thread.
+ */
+public final class AppliedSnapshot implements AutoCloseable {
+    private final SnapshotHead head;
+    private @Nullable ClockImage clock;
+    private final SessionImage sessions;
+    private final StateSnapshot state;
+    private boolean sessionsWritten;
+
+    AppliedSnapshot(
+            final SnapshotHead head,
+            final @Nullable ClockImage clock,
+            final SessionImage sessions,
+            final StateSnapshot state) {
+        this.head = head;
+        this.clock = clock;
+        this.sessions = sessions;
+        this.state = state;
+    }
+
+    /** Returns the head of the snapshot. */
+    public SnapshotHead head() {
+        return head;
+    }
+
+    /** Writes the next bytes, a limited number. Returns whether more bytes follow. */
+    boolean write(final SnapshotSink sink) throws IOException {
+        if (clock != null) {
+            clock = clock.write(sink) ? clock : null;
+            return true;
+        }
+        if (!sessionsWritten) {
+            sessionsWritten = !sessions.write(sink);
+            return true;
+        }
+        return state.write(sink);
+    }
+
+    @Override
+    public void close() {
+        sessions.close();
+        state.close();
+    }
+}

@@ -1,0 +1,505 @@
+package io.balsa.apply;
+
+import io.balsa.client.EgressRing;
+import io.balsa.client.ResponseStatus;
+import io.balsa.codec.CommandFrame;
+import io.balsa.codec.EntryType;
+import io.balsa.codec.sbe.entry.CommandEntryDecoder;
+import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
+import io.balsa.log.LogCursor;
+import io.balsa.snapshot.SnapshotHead;
+import io.balsa.snapshot.SnapshotReader;
+import io.balsa.statemachine.ApplyException;
+import io.balsa.statemachine.SessionStateMachine;
+import io.balsa.statemachine.StateHash;
+import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.StateSnapshot;
+import io.balsa.statemachine.Timers;
+import io.balsa.statemachine.UnknownVersionException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies committed entries in log order, sends replies to clients, and executes queries when they are allowed.
+ *
+ * <p>Each entry is applied once. If the egress ring is full, the agent waits until its current reply is sent. A node that does not send
+ * replies still applies the same entries and stores the same replies in the {@link SessionTable}. So it can answer clients that ask again.
+ *
+ * <p>Threading: one thread (the consensus duty cycle) calls {@link #onCommit} and {@link #respond}. Any thread may read the counters and
+ * {@link #appliedIndex}. All other methods run on the thread of the agent, between calls of {@link #doWork}; this may be the same thread. The
+ * commit index is published with a release store after the entries are in the log, and read with acquire before them.
+ *
+ * <p>Ownership: the agent owns the cursor, the state machine, the session table and the consumer side of the read queue. {@link #onClose}
+ * closes only the state machine.
+ *
+ * <p>Errors: an exception while an entry is applied leaves as an {@link ApplyException} that names the entry. Each later {@link #doWork}
+ * throws it again, so no entry is ever skipped. But most exceptions of the state machine are only reported to the client, see
+ * {@link MachineCalls}. Exceptions about damage in the log are not changed.
+ */
+public final class ApplyAgent implements Agent {
+    private final LogCursor cursor;
+    private final StateMachine stateMachine;
+    private final SessionTable sessions;
+    private final MembershipHandler memberships;
+    private final WorkLimit limit;
+    private final int maxResponseLength;
+    private final int maxSendLength;
+
+    private final ResponseBuffer response;
+    private final PendingReply reply;
+    private final EntryCommand command;
+    private final MachineCalls calls;
+    private final StateHashes hashes;
+    private final QueryRunner queries;
+    private final CommandVersion version;
+    private final ReplicatedClock clock;
+    private final SessionEntries sessionEntries;
+    private final SessionUsers users;
+    private final SessionCalls sessionCalls;
+    private final SessionEvents events;
+    private final EventSender eventSender;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final CommandEntryDecoder commandEntry = new CommandEntryDecoder();
+
+    private final AtomicLong commitIndex = new AtomicLong();
+    private final AtomicLong appliedIndex = new AtomicLong();
+    private final AtomicLong commandCount = new AtomicLong();
+    private volatile boolean responding;
+    private volatile boolean awaitingRestore;
+    private boolean placed;
+    /** Whether timers of the current entry still have to expire. */
+    private boolean isInEntry;
+    /** Whether the state machine has changed since {@link StateMachine#onBatchEnd}. */
+    private boolean hasChanged;
+
+    private long appliedTerm;
+    private @Nullable ApplyException failure;
+
+    /**
+     * Creates an agent that starts with the first entry of the log.
+     *
+     * @param memberships receives each membership entry when it is applied
+     * @param gatewayId id of this node's gateway, which identifies the sessions that it has requested
+     * @param batchLimit maximum number of entries, and of queries, per {@link #doWork}, at least 1
+     * @param maxResponseLength maximum length of a response to a query in bytes, at least 1; also for commands while the log has no limit
+     */
+    public ApplyAgent(
+            final LogCursor cursor,
+            final StateMachine stateMachine,
+            final SessionTable sessions,
+            final MembershipHandler memberships,
+            final ReadQueue reads,
+            final EgressRing egress,
+            final long gatewayId,
+            final int batchLimit,
+            final int maxResponseLength) {
+        PendingReply.requireFit(maxResponseLength, egress);
+        this.cursor = cursor;
+        this.stateMachine = stateMachine;
+        calls = new MachineCalls(stateMachine);
+        hashes = new StateHashes(calls, stateMachine.commandVersion());
+        version = new CommandVersion(stateMachine.commandVersion());
+        clock = new ReplicatedClock(stateMachine, calls);
+        events = new SessionEvents(sessions, calls);
+        sessionCalls = new SessionCalls(stateMachine, calls, version, events);
+        sessions.report(sessionCalls);
+        this.sessions = sessions;
+        this.memberships = memberships;
+        limit = new WorkLimit(batchLimit);
+        this.maxResponseLength = maxResponseLength;
+        maxSendLength = egress.maxResponseBytes();
+        response = new ResponseBuffer(maxResponseLength);
+        reply = new PendingReply(egress, response.bytes(), gatewayId);
+        command = new EntryCommand(sessions);
+        users = new SessionUsers(stateMachine.usersSince(), version, sessions);
+        sessionEntries = new SessionEntries(sessions, users, reply, gatewayId);
+        eventSender = new EventSender(
+                sessions, events, egress, stateMachine instanceof SessionStateMachine ? maxResponseLength : 0);
+        queries = new QueryRunner(reads, calls, response, reply, eventSender, users, maxResponseLength);
+    }
+
+    @Override
+    public String roleName() {
+        return "apply";
+    }
+
+    /** Limits the time for entries, for queries and for events in each {@link #doWork}. By default, there is no limit. */
+    public void limitTime(final NanoClock clock, final long maxNs) {
+        limit.limitTime(clock, maxNs);
+    }
+
+    /** Sets the commit index, which must never decrease. */
+    public void onCommit(final long index) {
+        if (index < commitIndex.getPlain()) {
+            throw new IllegalArgumentException(
+                    "commit index decreases: index=" + index + ", commitIndex=" + commitIndex.getPlain());
+        }
+        commitIndex.setRelease(index);
+    }
+
+    /**
+     * Enables or disables replies to commands and sessions. They are enabled if the node is the leader or has clients that wait for them.
+     */
+    public void respond(final boolean on) {
+        responding = on;
+    }
+
+    /**
+     * Returns whether the state machine accepts a command for the log; see {@link StateMachine#canTake}.
+     *
+     * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}.
+     *
+     * @param offset offset of the payload of its entry
+     * @param length length of that payload, including its head
+     */
+    public boolean canTake(final DirectBuffer buffer, final int offset, final int length, final long pendingBytes) {
+        if (awaitingRestore || failure != null) {
+            return true;
+        }
+        final int headLength = CommandFrame.ENTRY_HEAD_LENGTH;
+        return calls.canTake(buffer, offset + headLength, length - headLength, pendingBytes);
+    }
+
+    /**
+     * Answers a query from the current state, before all queries that wait.
+     *
+     * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}, and not while {@link #isAwaitingRestore}.
+     *
+     * @return false if the node must first do other work; the caller may try again after the next {@link #doWork}
+     */
+    public boolean tryAnswer(
+            final long connectionId,
+            final long correlationId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        return failure == null
+                && queries.answer(appliedIndex.getPlain(), limit, connectionId, correlationId, buffer, offset, length);
+    }
+
+    /** Returns the index of the last applied entry, or 0 before the first one. */
+    public long appliedIndex() {
+        return appliedIndex.getAcquire();
+    }
+
+    /** Returns the term of the last applied entry, or 0 before the first one. Threading: the thread that runs the agent. */
+    public long appliedTerm() {
+        return appliedTerm;
+    }
+
+    /** Returns the hashes of the state at some indexes. Threading: the thread that runs the agent. */
+    public StateHashes hashes() {
+        return hashes;
+    }
+
+    /** Returns the users of sessions and connections. */
+    public SessionUsers users() {
+        return users;
+    }
+
+    /** Returns the check of clients that want to administer the cluster. */
+    public AdministratorCheck administrators() {
+        return new AdministratorCheck(stateMachine, this);
+    }
+
+    /**
+     * Creates a view of the current sessions and state, which a {@link SnapshotAgent} writes.
+     *
+     * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}.
+     *
+     * @param head head with {@link #appliedIndex}, {@link #appliedTerm} and the current membership
+     * @return null if the state machine does not support snapshots
+     */
+    public @Nullable AppliedSnapshot beginSnapshot(final SnapshotHead head) {
+        if (failure != null) {
+            throw failure;
+        }
+        if (head.index() != appliedIndex.getPlain() || head.term() != appliedTerm) {
+            throw new IllegalArgumentException("the head of the snapshot does not match the current state: index="
+                    + head.index() + ", term=" + head.term() + ", appliedIndex=" + appliedIndex.getPlain()
+                    + ", appliedTerm=" + appliedTerm);
+        }
+        final StateSnapshot state = calls.beginSnapshot();
+        return state == null
+                ? null
+                : new AppliedSnapshot(
+                        head.with(sessions.maxResponseBytes(), version.inForce()),
+                        clock.image(),
+                        SessionImage.of(sessions, events),
+                        state);
+    }
+
+    /**
+     * Replaces sessions, state and applied index with those of a snapshot. The next applied entry is the one after its index. If this fails
+     * half-way, the agent never does anything again, and a restart loads the snapshot again.
+     *
+     * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}. After {@link #awaitRestore}, any other thread.
+     *
+     * @param snapshot at its first byte, with a higher index than {@link #appliedIndex}; it is read to its end but not closed
+     * @throws ApplyException if it is damaged or cannot be loaded
+     */
+    public void restore(final SnapshotReader snapshot) {
+        if (failure != null) {
+            throw failure;
+        }
+        final SnapshotHead head = snapshot.head();
+        if (head.index() <= appliedIndex.getPlain()) {
+            throw new IllegalArgumentException("snapshot is older than the current state: index=" + head.index()
+                    + ", appliedIndex=" + appliedIndex.getPlain());
+        }
+        try {
+            version.restore(head.commandVersion());
+            sessionCalls.onRestored();
+            SessionImage.load(snapshot, sessions, events, clock);
+            eventSender.onRestored();
+            sessions.limitResponses(head.maxResponseBytes());
+            stateMachine.loadSnapshot(snapshot);
+            if (snapshot.remaining() > 0) {
+                throw new IllegalStateException(
+                        "the state machine did not read all bytes: remaining=" + snapshot.remaining());
+            }
+            placed = false;
+            isInEntry = false;
+            appliedTerm = head.term();
+            appliedIndex.setRelease(head.index());
+        } catch (final Throwable e) {
+            throw failed(
+                    "snapshot could not be loaded: file=" + snapshot.file().path() + ", index=" + head.index(),
+                    FailedEntry.adviceOnSnapshot(e),
+                    e);
+        } finally {
+            awaitingRestore = false;
+        }
+    }
+
+    /**
+     * Pauses the agent until another thread has called {@link #restore}, which may take long. Until then, {@link #doWork} does nothing, and
+     * queries and replies wait.
+     *
+     * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}.
+     */
+    public void awaitRestore() {
+        awaitingRestore = true;
+    }
+
+    /** Returns whether the agent waits for {@link #restore}. Any thread may call this. */
+    public boolean isAwaitingRestore() {
+        return awaitingRestore;
+    }
+
+    /** Returns the active command version. Threading: the thread that runs the agent, between calls of {@link #doWork}. */
+    public int commandVersion() {
+        return version.inForce();
+    }
+
+    /** Returns the time of the cluster, see {@link Timers#timeMs}. */
+    public long timeMs() {
+        return clock.timeMs();
+    }
+
+    /** Returns the time at which the next timer expires, or {@link Timers#NOT_SCHEDULED}. */
+    public long nextTimerMs() {
+        return clock.nextExpiryMs();
+    }
+
+    /** Returns the number of commands applied since the start, without duplicates. */
+    public long commandCount() {
+        return commandCount.getAcquire();
+    }
+
+    /** Returns the number of queries executed since the start, without rejected ones. */
+    public long queryCount() {
+        return queries.count();
+    }
+
+    /** Returns the number of open sessions. */
+    public int sessionCount() {
+        return sessions.sessionCount();
+    }
+
+    /** Returns the memory reserved for stored replies, in bytes. */
+    public long reservedReplyBytes() {
+        return sessions.reservedReplyBytes();
+    }
+
+    /** Returns the memory used by stored replies, in bytes. */
+    public long replyBytes() {
+        return sessions.replyBytes();
+    }
+
+    /**
+     * Returns a hash of the replicated state: sessions and state machine. It is equal on nodes with the same {@link #appliedIndex}.
+     *
+     * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}.
+     */
+    public long stateHash() {
+        final long hash =
+                StateHash.mix(sessions.stateHash() + clock.stateHash() + events.stateHash(), stateMachine.stateHash());
+        return StateHash.mix(hash, appliedIndex.getPlain() + ((long) version.inForce() << Integer.SIZE));
+    }
+
+    /**
+     * Sends a waiting reply, applies a batch of entries and executes queries.
+     *
+     * @throws ApplyException if an entry or a query has failed, now or earlier
+     */
+    @Override
+    public int doWork() {
+        if (awaitingRestore) {
+            return 0;
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        int flushed = 0;
+        if (!reply.isSent()) {
+            if (!reply.flush()) {
+                return 0;
+            }
+            flushed = 1;
+        }
+        return flushed + applyCommitted() + serveQueries() + eventSender.run(limit);
+    }
+
+    @Override
+    public void onClose() {
+        stateMachine.close();
+    }
+
+    private int applyCommitted() {
+        if (!placed) {
+            // The position is set only here, because a snapshot may be loaded first. The log may not start with the
+            // first entry.
+            cursor.seek(appliedIndex.getPlain() + 1);
+            hashes.restart(appliedIndex.getPlain());
+            placed = true;
+        }
+        final long untilIndex = Math.min(commitIndex.getAcquire(), hashes.nextIndex());
+        limit.begin();
+        while (limit.isOpen() && reply.isSent() && (isInEntry || cursor.tryNext(untilIndex))) {
+            applyEntry();
+            limit.onDone();
+        }
+        if (hasChanged) {
+            hasChanged = false;
+            endBatch();
+        }
+        hashes.onApplied(appliedIndex.getPlain());
+        return limit.count();
+    }
+
+    private void endBatch() {
+        final long index = appliedIndex.getPlain();
+        try {
+            stateMachine.onBatchEnd(index);
+        } catch (final Throwable e) {
+            throw failed("batch could not be ended: appliedIndex=" + index, "remove the cause and start it again", e);
+        }
+    }
+
+    private int serveQueries() {
+        final long index = appliedIndex.getPlain();
+        try {
+            return queries.run(index, limit);
+        } catch (final Error e) {
+            throw failed("query failed: appliedIndex=" + index, "its state is unknown", e);
+        }
+    }
+
+    private void applyEntry() {
+        try {
+            if (cursor.index() != appliedIndex.getPlain() + 1) {
+                throw new IllegalStateException("entry out of order: appliedIndex=" + appliedIndex.getPlain());
+            }
+            switch (cursor.type()) {
+                case EntryType.COMMAND -> applyCommand();
+                case EntryType.SESSION_OPEN -> sessionEntries.open(cursor, responding);
+                case EntryType.SESSION_CLOSE -> sessionEntries.close(cursor, responding);
+                case EntryType.MEMBERSHIP ->
+                    memberships.onMembershipEntry(
+                            cursor.index(), cursor.buffer(), cursor.payloadOffset(), cursor.payloadLength());
+                case EntryType.NO_OP -> sessionEntries.startTerm(cursor);
+                case EntryType.VERSION -> {
+                    final int previousVersion = version.inForce();
+                    version.onEntry(cursor);
+                    sessionCalls.onVersion(previousVersion, sessions);
+                }
+                case EntryType.TIME -> {
+                    isInEntry = !clock.onEntry(cursor);
+                    if (isInEntry) {
+                        hasChanged = true;
+                        return;
+                    }
+                }
+                default -> throw new UnknownVersionException("entry of a type that this version does not know");
+            }
+            hasChanged |= sessionCalls.takeCalled();
+            appliedTerm = cursor.term();
+            appliedIndex.setRelease(cursor.index());
+        } catch (final Throwable e) {
+            throw failed(FailedEntry.text(cursor), FailedEntry.advice(e), e);
+        }
+    }
+
+    private void applyCommand() {
+        final DirectBuffer buffer = cursor.buffer();
+        final int offset = cursor.payloadOffset();
+        PayloadLength.check(cursor, CommandEntryDecoder.BLOCK_LENGTH);
+        commandEntry.wrapAndApplyHeader(buffer, offset, header);
+        final long sessionId = commandEntry.sessionId();
+        final long sequence = commandEntry.sequence();
+
+        switch (sessions.admit(sessionId, sequence, commandEntry.ackedSequence())) {
+            case APPLY -> {
+                final int headLength = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+                final ResponseStatus status =
+                        applyOnce(sessionId, buffer, offset + headLength, cursor.payloadLength() - headLength);
+                replyToCommand(sessionId, sequence, status, response.sendLength());
+            }
+            case DUPLICATE -> {
+                if (responding) {
+                    final int length = sessions.repeatReply(response.room(sessions.repeatLength()));
+                    replyToCommand(sessionId, sequence, sessions.repeatStatus(), length);
+                }
+            }
+            case SESSION_UNKNOWN -> replyToCommand(sessionId, sequence, ResponseStatus.SESSION_UNKNOWN, 0);
+            case REPLY_EVICTED -> replyToCommand(sessionId, sequence, ResponseStatus.REPLY_EVICTED, 0);
+            case WINDOW_EXCEEDED -> replyToCommand(sessionId, sequence, ResponseStatus.WINDOW_EXCEEDED, 0);
+        }
+    }
+
+    private ResponseStatus applyOnce(
+            final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
+        command.wrap(
+                cursor.index(), cursor.term(), sessionId, version.inForce(), clock.timeMs(), buffer, offset, length);
+        final int limit = sessions.maxResponseBytes();
+        response.open(limit == 0 ? maxResponseLength : limit);
+        final ResponseStatus status = calls.apply(command, response);
+        command.revoke();
+        hasChanged = true;
+        response.seal();
+        sessions.complete(status, response.bytes(), 0, response.sendLength());
+        commandCount.setRelease(commandCount.getPlain() + 1);
+        return status;
+    }
+
+    /**
+     * Sends the reply to a command. The log may allow longer responses than the ring of this node. Such a response is stored but not sent.
+     */
+    private void replyToCommand(
+            final long sessionId, final long sequence, final ResponseStatus status, final int length) {
+        if (responding && length > maxSendLength) {
+            reply.command(sessionId, sequence, ResponseStatus.RESPONSE_TOO_LARGE, 0);
+        } else if (responding) {
+            reply.command(sessionId, sequence, status, length);
+        }
+    }
+
+    private ApplyException failed(final String what, final String usualReason, final Throwable cause) {
+        failure = FailedEntry.exception(what, usualReason, cause);
+        return failure;
+    }
+}

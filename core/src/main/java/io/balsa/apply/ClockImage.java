@@ -1,0 +1,87 @@
+package io.balsa.apply;
+
+import io.balsa.snapshot.SnapshotSink;
+import io.balsa.snapshot.SnapshotSource;
+import java.io.IOException;
+import java.nio.ByteOrder;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Clock and timers in a snapshot, before the sessions. A snapshot without a clock does not contain this part.
+ *
+ * <pre>
+ *   0               4               8                16
+ *   +---------------+---------------+----------------+
+ *   | -1            | timer count   | time           |
+ *   +---------------+---------------+----------------+
+ *   per timer:
+ *   +----------------+----------------+
+ *   | id             | expiry         |
+ *   +----------------+----------------+
+ * </pre>
+ *
+ * <p>All fields are little endian. Without a clock, the number of sessions is at the start, which is never negative. So an older release
+ * rejects a snapshot with a clock.
+ *
+ * <p>Threading: created by the apply thread, then used by one other thread.
+ */
+final class ClockImage {
+    private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
+    private static final int MARK = -1;
+    private static final int HEADER_LENGTH = 16;
+    private static final int TIMER_LENGTH = 16;
+    private static final int TIMERS_PER_WRITE = 4096;
+
+    private final long timeMs;
+    private final TimerQueue.View timers;
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[TIMERS_PER_WRITE * TIMER_LENGTH]);
+    private int written = -1;
+
+    ClockImage(final long timeMs, final TimerQueue.View timers) {
+        this.timeMs = timeMs;
+        this.timers = timers;
+    }
+
+    /** Writes the next part. Returns whether more follows. */
+    boolean write(final SnapshotSink sink) throws IOException {
+        if (written < 0) {
+            buffer.putInt(0, MARK, ORDER);
+            buffer.putInt(4, timers.size(), ORDER);
+            buffer.putLong(8, timeMs, ORDER);
+            sink.write(buffer, 0, HEADER_LENGTH);
+            written = 0;
+        } else {
+            final int count = Math.min(TIMERS_PER_WRITE, timers.size() - written);
+            for (int i = 0; i < count; i++) {
+                buffer.putLong(i * TIMER_LENGTH, timers.idAt(written + i), ORDER);
+                buffer.putLong(i * TIMER_LENGTH + 8, timers.expiryAt(written + i), ORDER);
+            }
+            sink.write(buffer, 0, count * TIMER_LENGTH);
+            written += count;
+        }
+        return written < timers.size();
+    }
+
+    /** Returns whether a snapshot with this header starts with a clock. */
+    static boolean isIn(final UnsafeBuffer header) {
+        return header.getInt(0, ORDER) == MARK;
+    }
+
+    /**
+     * Loads clock and timers of a snapshot.
+     *
+     * @param header the first 16 bytes of the snapshot, which were read before
+     */
+    static void load(final SnapshotSource source, final UnsafeBuffer header, final ReplicatedClock clock) {
+        final int count = header.getInt(4, ORDER);
+        if (count < 0 || (long) count * TIMER_LENGTH > source.remaining()) {
+            throw new IllegalStateException("the snapshot does not contain valid timers: count=" + count);
+        }
+        clock.restart(header.getLong(8, ORDER));
+        final UnsafeBuffer timer = new UnsafeBuffer(new byte[TIMER_LENGTH]);
+        for (int i = 0; i < count; i++) {
+            source.read(timer, 0, TIMER_LENGTH);
+            clock.restore(timer.getLong(0, ORDER), timer.getLong(8, ORDER));
+        }
+    }
+}

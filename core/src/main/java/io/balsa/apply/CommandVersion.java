@@ -1,0 +1,54 @@
+package io.balsa.apply;
+
+import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
+import io.balsa.codec.sbe.entry.VersionEntryDecoder;
+import io.balsa.log.LogCursor;
+import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.UnknownVersionException;
+
+/**
+ * The active command version. Only log entries change it, so it changes at the same index on all replicas.
+ *
+ * <p>Threading: the apply thread. Errors: {@link UnknownVersionException} if the state machine is too old.
+ */
+final class CommandVersion {
+    private final int newest;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final VersionEntryDecoder entry = new VersionEntryDecoder();
+    private int inForce;
+
+    /** @param newest newest version that the state machine can apply */
+    CommandVersion(final int newest) {
+        if (newest < 0 || newest > StateMachine.MAX_COMMAND_VERSION) {
+            throw new IllegalArgumentException("the state machine returns an invalid command version: version=" + newest
+                    + "; return 0 to " + StateMachine.MAX_COMMAND_VERSION);
+        }
+        this.newest = newest;
+    }
+
+    int inForce() {
+        return inForce;
+    }
+
+    /** Activates the version in an entry. A version that is not higher has no effect, because a leader may write the same entry twice. */
+    void onEntry(final LogCursor cursor) {
+        PayloadLength.check(cursor, VersionEntryDecoder.BLOCK_LENGTH);
+        final int version = entry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), header)
+                .commandVersion();
+        check(version);
+        inForce = Math.max(inForce, version);
+    }
+
+    /** Activates the version of a snapshot that replaces the state. */
+    void restore(final int version) {
+        check(version);
+        inForce = version;
+    }
+
+    private void check(final int version) {
+        if (version > newest) {
+            throw new UnknownVersionException("the state machine is too old: active command version=" + version
+                    + ", newest that it applies=" + newest);
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package io.balsa.apply;
+
+import io.balsa.client.EgressRing;
+import io.balsa.client.ResponseStatus;
+import io.balsa.codec.EventBatch;
+import java.util.ArrayDeque;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Sends events to the clients of this node. A client asks for the events after a number, and gets one answer as soon as there are any. It then
+ * asks again. So a slow client costs only the events that its session keeps anyway, and no other client waits for it.
+ *
+ * <p>Each session has at most one open request, the newest one. It is not part of the replicated state.
+ *
+ * <p>Threading: the apply thread.
+ */
+final class EventSender {
+    private final SessionTable sessions;
+    private final SessionEvents events;
+    private final EgressRing egress;
+    private final UnsafeBuffer batch;
+    private final Long2ObjectHashMap<Request> requestBySession = new Long2ObjectHashMap<>();
+    /** Requests whose answer may be ready now. */
+    private final ArrayDeque<Request> due = new ArrayDeque<>();
+
+    private boolean isBlocked;
+
+    /** @param maxAnswerLength maximum length of an answer in bytes */
+    EventSender(
+            final SessionTable sessions,
+            final SessionEvents events,
+            final EgressRing egress,
+            final int maxAnswerLength) {
+        this.sessions = sessions;
+        this.events = events;
+        this.egress = egress;
+        batch = new UnsafeBuffer(new byte[maxAnswerLength]);
+        events.listen(this::onChanged);
+    }
+
+    /** A client wants the events after a number. Only its newest connection counts, which is the one with the highest id. */
+    void ask(final long connectionId, final long correlationId, final long sessionId, final long afterNumber) {
+        Request request = requestBySession.get(sessionId);
+        if (request == null) {
+            request = new Request(sessionId);
+            requestBySession.put(sessionId, request);
+        } else if (request.isWaiting && connectionId < request.connectionId) {
+            return;
+        }
+        request.connectionId = connectionId;
+        request.correlationId = correlationId;
+        request.afterNumber = afterNumber;
+        request.isWaiting = true;
+        addDue(request);
+    }
+
+    /** A session has a new event, or it has ended. */
+    void onChanged(final long sessionId) {
+        final Request request = requestBySession.get(sessionId);
+        if (request != null) {
+            addDue(request);
+        }
+    }
+
+    /** A snapshot has replaced all sessions and events. */
+    void onRestored() {
+        requestBySession.values().forEach(this::addDue);
+    }
+
+    /** Returns the number of open sessions whose clients have asked for events. */
+    int requestCount() {
+        return requestBySession.size();
+    }
+
+    /** Returns whether no answer waits for space in the egress ring. */
+    boolean isReady() {
+        return !isBlocked;
+    }
+
+    /**
+     * Answers the requests whose answer is ready, as far as the egress ring has space.
+     *
+     * @param limit starts again with this call
+     * @return the number of requests that were looked at
+     */
+    int run(final WorkLimit limit) {
+        limit.begin();
+        isBlocked = false;
+        while (limit.isOpen() && !isBlocked && !due.isEmpty()) {
+            isBlocked = !answer(due.element());
+            if (!isBlocked) {
+                due.remove().isDue = false;
+                limit.onDone();
+            }
+        }
+        return limit.count();
+    }
+
+    /** Returns false if the egress ring has no space. */
+    private boolean answer(final Request request) {
+        final boolean isOpen = sessions.isOpen(request.sessionId);
+        final int length = isOpen && request.isWaiting ? fill(request) : 0;
+        if (request.isWaiting && (!isOpen || length > 0)) {
+            final ResponseStatus status = isOpen ? ResponseStatus.OK : ResponseStatus.SESSION_UNKNOWN;
+            if (!egress.offerReply(request.connectionId, request.correlationId, status.code(), batch, 0, length)) {
+                return false;
+            }
+            request.isWaiting = false;
+        }
+        if (!isOpen) {
+            requestBySession.remove(request.sessionId);
+        }
+        return true;
+    }
+
+    /** Returns the length of the answer, 0 if there are no new events. An event that never fits into an answer counts as missed. */
+    private int fill(final Request request) {
+        final EventQueue queue = events.queue(request.sessionId);
+        if (queue == null || queue.nextNumber() - 1 <= request.afterNumber) {
+            return 0;
+        }
+        int end = EventBatch.HEADER_LENGTH;
+        long number = Math.max(request.afterNumber + 1, queue.firstNumber());
+        while (number < queue.nextNumber()) {
+            final int length = queue.length(number);
+            final boolean doesEverFit = EventBatch.lengthWith(length) <= batch.capacity();
+            if (doesEverFit && end + EventBatch.EVENT_HEAD_LENGTH + length > batch.capacity()) {
+                break;
+            }
+            if (doesEverFit) {
+                queue.copyTo(number, batch, EventBatch.putHead(batch, end, number, length));
+                end += EventBatch.EVENT_HEAD_LENGTH + length;
+            }
+            number++;
+        }
+        EventBatch.putLastNumber(batch, number - 1);
+        return end;
+    }
+
+    private void addDue(final Request request) {
+        if (!request.isDue) {
+            request.isDue = true;
+            due.add(request);
+        }
+    }
+
+    private static final class Request {
+        private final long sessionId;
+        private long connectionId;
+        private long correlationId;
+        private long afterNumber;
+        /** Whether the client still waits for an answer. */
+        private boolean isWaiting;
+
+        private boolean isDue;
+
+        private Request(final long sessionId) {
+            this.sessionId = sessionId;
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.balsa.apply;
+
+import io.balsa.codec.EntryType;
+import io.balsa.codec.sbe.entry.CommandEntryDecoder;
+import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
+import io.balsa.log.LogCursor;
+import io.balsa.statemachine.ApplyException;
+import io.balsa.statemachine.UnknownVersionException;
+
+/** Creates the exception of a node that stops because it could not apply an entry. */
+final class FailedEntry {
+    /** Why a node stops at an entry of a newer version, and what to do. */
+    private static final String TOO_OLD =
+            "it would misread the commands that follow. Start it with the release that the other nodes run";
+
+    private static final String WOULD_DIFFER =
+            "its state may be partly changed, and it would differ from the other nodes if it"
+                    + " continued. Remove the cause and start the node again; it continues with the same entry";
+
+    private static final String NO_MEMORY =
+            "its state may be partly changed. Give it more memory and start it again; it continues with the same entry";
+
+    private static final String HALF_REPLACED = "its state is partly replaced. ";
+
+    private FailedEntry() {}
+
+    /** Returns the reason why the node stops, and what to do. */
+    static String advice(final Throwable cause) {
+        return cause instanceof OutOfMemoryError ? NO_MEMORY : WOULD_DIFFER;
+    }
+
+    /** Returns the reason why the node stops at a snapshot, and what to do. */
+    static String adviceOnSnapshot(final Throwable cause) {
+        return HALF_REPLACED
+                + (cause instanceof OutOfMemoryError
+                        ? "Give it more memory and start it again; it loads the same snapshot"
+                        : "Start it again with an undamaged snapshot that the state machine can read");
+    }
+
+    /** Returns the exception that stops the node. */
+    static ApplyException exception(final String what, final String usualReason, final Throwable cause) {
+        final String why = cause instanceof UnknownVersionException ? TOO_OLD : usualReason;
+        return new ApplyException(what + ", cause=" + MachineCalls.textOf(cause) + "; the node stops: " + why, cause);
+    }
+
+    /** Describes the entry at the position of the cursor. */
+    static String text(final LogCursor cursor) {
+        final String entry = "entry could not be applied: index=" + cursor.index() + ", term=" + cursor.term()
+                + ", type=" + EntryType.name(cursor.type());
+        final int headLength = MessageHeaderDecoder.ENCODED_LENGTH + CommandEntryDecoder.BLOCK_LENGTH;
+        if (cursor.type() != EntryType.COMMAND || cursor.payloadLength() < headLength) {
+            return entry;
+        }
+        final CommandEntryDecoder command = new CommandEntryDecoder()
+                .wrap(
+                        cursor.buffer(),
+                        cursor.payloadOffset() + MessageHeaderDecoder.ENCODED_LENGTH,
+                        CommandEntryDecoder.BLOCK_LENGTH,
+                        CommandEntryDecoder.SCHEMA_VERSION);
+        return entry + ", sessionId=" + command.sessionId() + ", sequence=" + command.sequence();
+    }
+}

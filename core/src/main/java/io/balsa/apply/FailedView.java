@@ -1,0 +1,21 @@
+package io.balsa.apply;
+
+import io.balsa.snapshot.SnapshotSink;
+import io.balsa.statemachine.StateSnapshot;
+import java.io.IOException;
+
+/** Replaces the view that a state machine could not create. The snapshot then ends like one that could not be written. */
+record FailedView(Exception cause) implements StateSnapshot {
+    @Override
+    public boolean write(final SnapshotSink sink) throws IOException {
+        throw new IOException(
+                "the state machine threw an exception instead of a view of its state: cause="
+                        + MachineCalls.textOf(cause),
+                cause);
+    }
+
+    @Override
+    public void close() {
+        // There is no state to release.
+    }
+}

@@ -1,0 +1,233 @@
+package io.balsa.apply;
+
+import io.balsa.client.ResponseStatus;
+import io.balsa.disk.StorageException;
+import io.balsa.statemachine.ApplyException;
+import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.SessionEnd;
+import io.balsa.statemachine.SessionStateMachine;
+import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.StateSnapshot;
+import io.balsa.statemachine.TimedStateMachine;
+import java.lang.System.Logger.Level;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the state machine and handles its exceptions. Also decides when the state machine may change timers and send events: only in calls
+ * that all nodes make at the same position of the log.
+ *
+ * <ul>
+ *   <li>If a command throws, it fails. State machines are deterministic, so it fails on all nodes. If the exception stopped the node, it
+ *       would stop all nodes, and again after each restart.
+ *   <li>If a query throws, the client gets the reason. If {@link #canTake} throws, the result is false. If the exception stopped the node,
+ *       the client would repeat the request on the next node, until all nodes had stopped.
+ *   <li>If {@link #beginSnapshot} throws, there is no snapshot. All nodes take one at the same index, so the exception would stop all of them.
+ *   <li>If the problem affects only this node, such as its memory, its disk or its JVM, the exception stops the node.
+ * </ul>
+ *
+ * <p>Checked exceptions are handled in the same way. The methods do not declare any, but Kotlin, Groovy and Scala can throw them anyway.
+ *
+ * <p>Threading: the apply thread.
+ */
+final class MachineCalls {
+    private static final System.Logger LOG = System.getLogger("io.balsa.statemachine");
+    /** Maximum number of causes to check. Exceptions can be causes of each other in a cycle. */
+    private static final int MOST_CAUSES = 100;
+
+    private final StateMachine stateMachine;
+    private final UnsafeBuffer question = new UnsafeBuffer(0, 0);
+    private boolean isApplying;
+    private long failedCount;
+
+    MachineCalls(final StateMachine stateMachine) {
+        this.stateMachine = stateMachine;
+    }
+
+    /** Throws an exception if the state machine may not change timers or send events now. */
+    void checkApplying() {
+        if (!isApplying) {
+            throw new IllegalStateException(
+                    "timers can only be changed, and events only be sent, while the state machine applies a command or"
+                            + " an expired timer, or learns about a session; otherwise the nodes would differ");
+        }
+    }
+
+    /**
+     * Applies a command. {@code response} must be open.
+     *
+     * @return {@link ResponseStatus#QUERY_FAILED} if it threw; the response then contains the same bytes on all nodes
+     */
+    ResponseStatus apply(final CommittedCommand command, final ResponseBuffer response) {
+        isApplying = true;
+        try {
+            stateMachine.apply(command, response);
+            return response.status();
+        } catch (final Exception e) {
+            if (isFaultOfThisNode(e)) {
+                throw e;
+            }
+            if (e instanceof CommandRejectedException) {
+                response.explain(String.valueOf(e.getMessage()));
+            } else {
+                response.explain("");
+                onFailed("at a command, which counts as applied: index=" + command.index(), e);
+            }
+        } finally {
+            isApplying = false;
+        }
+        return ResponseStatus.QUERY_FAILED;
+    }
+
+    /** Calls {@link TimedStateMachine#onTimer}. If it throws, the timer counts as expired. */
+    void expire(final TimedStateMachine timed, final long timerId, final long expiryMs) {
+        isApplying = true;
+        try {
+            timed.onTimer(timerId, expiryMs);
+        } catch (final Exception e) {
+            if (isFaultOfThisNode(e)) {
+                throw e;
+            }
+            onFailed("at a timer, which counts as expired: timerId=" + timerId, e);
+        } finally {
+            isApplying = false;
+        }
+    }
+
+    /**
+     * Reports that a session is open, or that it has ended. An exception of the state machine does not change this.
+     *
+     * @param end null if the session is open
+     */
+    void session(final SessionStateMachine machine, final long sessionId, final @Nullable SessionEnd end) {
+        isApplying = true;
+        try {
+            if (end == null) {
+                machine.onSessionOpened(sessionId);
+            } else {
+                machine.onSessionClosed(sessionId, end);
+            }
+        } catch (final Exception e) {
+            if (isFaultOfThisNode(e)) {
+                throw e;
+            }
+            onFailed("when it was notified of a session: sessionId=" + sessionId, e);
+        } finally {
+            isApplying = false;
+        }
+    }
+
+    /**
+     * Calls {@link StateMachine#canTake}. If this throws, the command may not be added to the log, because applying it could throw, too.
+     */
+    boolean canTake(final DirectBuffer buffer, final int offset, final int length, final long pendingBytes) {
+        question.wrap(buffer, offset, length);
+        try {
+            return stateMachine.canTake(question, 0, length, pendingBytes);
+        } catch (final Throwable e) {
+            throwUnlessHarmless(e);
+            onFailed("when it was asked to accept a command, which was therefore rejected", e);
+            return false;
+        }
+    }
+
+    /** Calls {@link StateMachine#beginSnapshot}. If this throws, the result fails when it is written. */
+    @Nullable
+    StateSnapshot beginSnapshot() {
+        try {
+            return stateMachine.beginSnapshot();
+        } catch (final Exception e) {
+            if (isFaultOfThisNode(e)) {
+                throw e;
+            }
+            return new FailedView(e);
+        }
+    }
+
+    /** Calls {@link StateMachine#quickHash}. If this throws, there is no hash. */
+    long quickHash() {
+        try {
+            return stateMachine.quickHash();
+        } catch (final Throwable e) {
+            throwUnlessHarmless(e);
+            onFailed("when it was asked for a hash of its state, which is therefore not compared", e);
+            return 0;
+        }
+    }
+
+    /** Executes a query. {@code response} must be open. It contains the reason if the status is {@link ResponseStatus#QUERY_FAILED}. */
+    ResponseStatus query(
+            final String user,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final ResponseBuffer response,
+            final long appliedIndex) {
+        question.wrap(buffer, offset, length);
+        try {
+            stateMachine.query(user, question, 0, length, response);
+            return response.status();
+        } catch (final CommandRejectedException e) {
+            response.explain(String.valueOf(e.getMessage()));
+            return ResponseStatus.QUERY_FAILED;
+        } catch (final Throwable e) {
+            throwUnlessHarmless(e);
+            onFailed("at a query; the client got this error", e);
+            response.explain("query failed: appliedIndex=" + appliedIndex + ", cause=" + textOf(e));
+            return ResponseStatus.QUERY_FAILED;
+        } finally {
+            if (BorrowedViews.REVOKED) {
+                question.wrap(0, 0);
+            }
+        }
+    }
+
+    /** Returns the text of a throwable. User code creates this text and may throw again. */
+    static String textOf(final Throwable thrown) {
+        try {
+            return thrown.toString();
+        } catch (final RuntimeException | StackOverflowError e) {
+            return thrown.getClass().getName();
+        }
+    }
+
+    /**
+     * Returns whether an exception is caused by a problem of this node alone. Other nodes may then have applied the command. Also checks
+     * the causes, because code often wraps exceptions. An {@link java.io.IOException} does not count, because parsers throw it for invalid
+     * input, which all nodes receive.
+     */
+    private static boolean isFaultOfThisNode(final Exception thrown) {
+        Throwable cause = thrown;
+        for (int depth = 0; cause != null && depth < MOST_CAUSES; depth++) {
+            if (cause instanceof Error || cause instanceof ApplyException || cause instanceof StorageException) {
+                return true;
+            }
+            cause = cause.getCause();
+        }
+        return false;
+    }
+
+    /** Throws errors that must stop the node. A query changes nothing, so the state is undamaged even after a lack of memory or stack. */
+    static void throwUnlessHarmless(final Throwable thrown) {
+        if (thrown instanceof VirtualMachineError error
+                && !(thrown instanceof OutOfMemoryError || thrown instanceof StackOverflowError)) {
+            throw error;
+        }
+    }
+
+    /** Logs only the first, second, fourth, eighth error and so on. So a client that repeats a failing request cannot fill the disk. */
+    private void onFailed(final String circumstances, final Throwable cause) {
+        if (Long.bitCount(++failedCount) != 1) {
+            return;
+        }
+        final String text = "the state machine threw an exception " + circumstances;
+        try {
+            LOG.log(Level.WARNING, text, cause);
+        } catch (final RuntimeException | StackOverflowError e) {
+            // The logger calls a method of the exception for its text, and user code may throw there.
+            LOG.log(Level.WARNING, text + ", cause=" + textOf(cause));
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.balsa.apply;
+
+import io.balsa.client.EgressRing;
+import io.balsa.client.ResponseStatus;
+import org.agrona.DirectBuffer;
+
+/**
+ * The only reply that may wait for space in the egress ring.
+ *
+ * <p>An entry is applied once, but its reply may need several attempts. So the reply is stored here, independent of the position in the
+ * log. Until it is sent, no other entry is applied and no query is executed. The bytes of the reply stay in the response buffer.
+ *
+ * <p>Threading: the apply thread. Ownership: {@code bytes} must not change until the reply is sent.
+ */
+final class PendingReply {
+    private enum Kind {
+        NONE,
+        COMMAND,
+        SESSION_OPENED,
+        REQUEST
+    }
+
+    private final EgressRing egress;
+    private final DirectBuffer bytes;
+    private final long gatewayId;
+
+    private Kind kind = Kind.NONE;
+    private ResponseStatus status = ResponseStatus.OK;
+    private int length;
+    private long sessionId;
+    private long sequence;
+    private long connectionId;
+    private long correlationId;
+    private int window;
+
+    PendingReply(final EgressRing egress, final DirectBuffer bytes, final long gatewayId) {
+        this.egress = egress;
+        this.bytes = bytes;
+        this.gatewayId = gatewayId;
+    }
+
+    /** Sends the reply of a command, or stores it if the ring is full. */
+    void command(final long session, final long commandSequence, final ResponseStatus result, final int replyLength) {
+        kind = Kind.COMMAND;
+        sessionId = session;
+        sequence = commandSequence;
+        status = result;
+        length = replyLength;
+        flush();
+    }
+
+    /** Reports that a session is open, or stores this reply if the ring is full. */
+    void sessionOpened(final long connection, final long correlation, final long session, final int sessionWindow) {
+        kind = Kind.SESSION_OPENED;
+        connectionId = connection;
+        correlationId = correlation;
+        sessionId = session;
+        window = sessionWindow;
+        flush();
+    }
+
+    /** Sends the reply of another request, or stores it if the ring is full. */
+    void request(final long connection, final long correlation, final ResponseStatus result, final int replyLength) {
+        kind = Kind.REQUEST;
+        connectionId = connection;
+        correlationId = correlation;
+        status = result;
+        length = replyLength;
+        flush();
+    }
+
+    /** Returns whether no reply is waiting. */
+    boolean isSent() {
+        return kind == Kind.NONE;
+    }
+
+    /** Tries to send the waiting reply. Returns whether no reply is waiting afterwards. */
+    boolean flush() {
+        final boolean sent =
+                switch (kind) {
+                    case NONE -> true;
+                    case COMMAND -> egress.offerCommandReply(sessionId, sequence, status.code(), bytes, 0, length);
+                    case SESSION_OPENED ->
+                        egress.offerSessionOpened(gatewayId, connectionId, correlationId, sessionId, window);
+                    case REQUEST -> egress.offerReply(connectionId, correlationId, status.code(), bytes, 0, length);
+                };
+        if (sent) {
+            kind = Kind.NONE;
+        }
+        return sent;
+    }
+
+    /** @throws IllegalArgumentException if a response of this length could never be sent */
+    static void requireFit(final int maxResponseLength, final EgressRing egress) {
+        if (maxResponseLength > egress.maxResponseBytes()) {
+            throw new IllegalArgumentException("maximum response does not fit into the egress ring: maxResponseLength="
+                    + maxResponseLength + ", ring takes=" + egress.maxResponseBytes()
+                    + "; increase the ring or decrease the maximum response");
+        }
+    }
+}

@@ -1,0 +1,317 @@
+package io.balsa.apply;
+
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Holds linearizable queries until they may be executed. Each query waits until the leader has confirmed that it is still the leader. It
+ * then waits until the state machine has applied all entries that were committed when the query arrived (dissertation, section 6.4).
+ *
+ * <p>The queue is an off-heap ring of {@link ReadRecord}s, in the order of arrival. Queries of the same duty cycle may have the same read
+ * id, and read ids never decrease. The outcome of a query is written into its record, so it needs no further space. Each query leaves the
+ * queue exactly once: it is executed or rejected.
+ *
+ * <p>Threading: one producer thread ({@link #offer}, {@link #onReady}, {@link #onRefused}, {@link #refuseBeyond}, {@link #refuseOverdue})
+ * and one consumer thread ({@link #next}, the accessors, {@link #remove}), which may be the same. The producer owns {@code tail}. It
+ * publishes records and outcomes with release stores, and the consumer reads them with acquire loads. The consumer owns {@code head} and
+ * releases space with a release store. Ownership: an offered query is copied; {@link #buffer()} is borrowed until {@link #remove}.
+ */
+public final class ReadQueue {
+    /** Reason for the rejection of a local query. */
+    public static final String TOO_OLD =
+            "the state of this node may be older than the query allows, because the node does not reach a leader or is"
+                    + " loading a snapshot: ask another node, or allow a higher age";
+
+    private final UnsafeBuffer ring;
+    private final int capacity;
+    private final int maxQueryLength;
+    /** Position of the next record to write. Positions only increase; their low bits are the offset in the ring. */
+    private final AtomicLong tail = new AtomicLong();
+    /** Position of the oldest record. */
+    private final AtomicLong head = new AtomicLong();
+
+    /** Position of the oldest record without an outcome. Owned by the producer. */
+    private long pendingPosition;
+    /** Read id of the last offered query. Owned by the producer. */
+    private long lastReadId;
+    /** Value of {@link #lastReadId} at the last call of {@link #refuseOverdue}. */
+    private long overdueReadId;
+
+    /** Position of the current record. Owned by the consumer, like {@link #current}, its offset in the ring. */
+    private long currentPosition;
+
+    private int current;
+
+    /**
+     * Creates an empty queue.
+     *
+     * @param capacityBytes length of the ring, a power of two, at least {@link #minCapacity}
+     * @param maxQueryLength maximum length of a query in bytes, at least 0
+     */
+    public ReadQueue(final int capacityBytes, final int maxQueryLength) {
+        if (!BitUtil.isPowerOfTwo(capacityBytes) || capacityBytes < minCapacity(maxQueryLength)) {
+            throw new IllegalArgumentException(
+                    "read queue has no space for two queries of maximum length, or is not a power of two:"
+                            + " capacityBytes=" + capacityBytes + ", maxQueryLength=" + maxQueryLength
+                            + "; give it at least "
+                            + minCapacity(maxQueryLength) + " bytes");
+        }
+        ring = new UnsafeBuffer(BufferUtil.allocateDirectAligned(capacityBytes, BitUtil.CACHE_LINE_LENGTH));
+        capacity = capacityBytes;
+        this.maxQueryLength = maxQueryLength;
+    }
+
+    /**
+     * Returns the minimum capacity for a maximum length of queries. It is twice the length of the record, because a record does not wrap
+     * around the end of the ring. So nearly the same space may be unused before it.
+     *
+     * @param maxQueryLength maximum length of a query in bytes, from 0 to 2^29 - 48
+     */
+    public static int minCapacity(final int maxQueryLength) {
+        if (maxQueryLength < 0 || maxQueryLength > (1 << 29) - 48) {
+            throw new IllegalArgumentException(
+                    "maximum length of a query out of range: maxQueryLength=" + maxQueryLength);
+        }
+        return BitUtil.findNextPositivePowerOfTwo(2 * ReadRecord.alignedLength(maxQueryLength));
+    }
+
+    /**
+     * Adds a query.
+     *
+     * @param readId id of the read that the consensus core must confirm, at least the id of the previous query
+     * @return false if the queue is full; the caller may try again after some queries were executed
+     * @throws IllegalArgumentException if the query is too long, or if the read id decreases
+     */
+    public boolean offer(
+            final long readId,
+            final long connectionId,
+            final long correlationId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        return offer(ReadRecord.QUERY, readId, connectionId, correlationId, buffer, offset, length);
+    }
+
+    /** Adds a query that accepts an old state, if the state of this node may be too old for it. Otherwise like {@link #offer}. */
+    public boolean offerLocal(
+            final long readId,
+            final long connectionId,
+            final long correlationId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        return offer(ReadRecord.LOCAL_QUERY, readId, connectionId, correlationId, buffer, offset, length);
+    }
+
+    /**
+     * Adds a request for events. It waits like a query, so that the node knows the session and the events that the client has seen.
+     *
+     * @param buffer contains the id of the session and the number of the last event that the client has, as two little-endian longs
+     * @return false if the queue is full
+     */
+    public boolean offerEventRequest(
+            final long readId,
+            final long connectionId,
+            final long correlationId,
+            final DirectBuffer buffer,
+            final int offset) {
+        return offer(ReadRecord.EVENTS, readId, connectionId, correlationId, buffer, offset, 2 * Long.BYTES);
+    }
+
+    private boolean offer(
+            final int kind,
+            final long readId,
+            final long connectionId,
+            final long correlationId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        checkOffer(readId, length);
+        final int recordLength = ReadRecord.alignedLength(length);
+        long position = tail.getPlain();
+        final int untilEnd = capacity - place(position);
+        final int padding = untilEnd < recordLength ? untilEnd : 0;
+        if (position + padding + recordLength - head.getAcquire() > capacity) {
+            return false;
+        }
+        if (padding > 0) {
+            ring.putLong(place(position) + ReadRecord.READ_ID_OFFSET, ReadRecord.PADDING);
+            position += padding;
+        }
+        final int record = place(position);
+        ring.putLong(record + ReadRecord.READ_ID_OFFSET, readId);
+        ring.putLong(record + ReadRecord.OUTCOME_OFFSET, ReadRecord.PENDING);
+        ring.putLong(record + ReadRecord.CONNECTION_ID_OFFSET, connectionId);
+        ring.putLong(record + ReadRecord.CORRELATION_ID_OFFSET, correlationId);
+        ring.putInt(record + ReadRecord.LENGTH_OFFSET, length);
+        ring.putInt(record + ReadRecord.KIND_OFFSET, kind);
+        ring.putBytes(record + ReadRecord.HEADER_LENGTH, buffer, offset, length);
+        lastReadId = readId;
+        tail.setRelease(position + recordLength);
+        return true;
+    }
+
+    /**
+     * Allows all pending queries up to a read id. They are executed after {@code index} is applied.
+     *
+     * @param index log index, at least 0
+     */
+    public void onReady(final long readId, final long index) {
+        if (index < 0) {
+            throw new IllegalArgumentException("read index is negative: readId=" + readId + ", index=" + index);
+        }
+        settle(readId, index);
+    }
+
+    /** Rejects all pending queries up to a read id. */
+    public void onRefused(final long readId) {
+        settle(readId, ReadRecord.REFUSED);
+    }
+
+    /**
+     * Rejects all queries that were already pending at the previous call. With calls at regular times, this limits how long a query waits for
+     * its confirmation.
+     *
+     * @return whether there was such a query
+     */
+    public boolean refuseOverdue() {
+        final long before = pendingPosition;
+        settle(overdueReadId, ReadRecord.REFUSED);
+        overdueReadId = lastReadId;
+        return pendingPosition != before;
+    }
+
+    /**
+     * Rejects all queries that wait for entries after {@code index}. This is necessary if the leader that confirmed them is lost. A node
+     * without a new leader, for example after its removal, may never get these entries.
+     *
+     * @param index at least the highest index that the state machine may have applied
+     */
+    public void refuseBeyond(final long index) {
+        long position = head.getAcquire();
+        while (position != pendingPosition) {
+            if (isPadding(position)) {
+                position += capacity - place(position);
+                continue;
+            }
+            final int record = place(position);
+            if (ring.getLong(record + ReadRecord.OUTCOME_OFFSET) > index) {
+                ring.putLongRelease(record + ReadRecord.OUTCOME_OFFSET, ReadRecord.REFUSED);
+            }
+            position += ReadRecord.alignedLength(ring.getInt(record + ReadRecord.LENGTH_OFFSET));
+        }
+    }
+
+    /**
+     * Moves to the oldest query if it was rejected, or if its index was applied.
+     *
+     * @param appliedIndex applied index of the state machine
+     * @return false if there is no such query; a later query never overtakes an earlier one
+     */
+    public boolean next(final long appliedIndex) {
+        final long end = tail.getAcquire();
+        long position = head.getPlain();
+        if (position == end) {
+            return false;
+        }
+        if (isPadding(position)) {
+            position += capacity - place(position);
+        }
+        final long outcome = ring.getLongAcquire(place(position) + ReadRecord.OUTCOME_OFFSET);
+        if (outcome == ReadRecord.PENDING || outcome > appliedIndex) {
+            return false;
+        }
+        currentPosition = position;
+        current = place(position);
+        return true;
+    }
+
+    /** Returns whether the current query was rejected. */
+    public boolean isRefused() {
+        return ring.getLong(current + ReadRecord.OUTCOME_OFFSET) == ReadRecord.REFUSED;
+    }
+
+    /** Returns whether the current query is a request for events. */
+    boolean isEventRequest() {
+        return ring.getInt(current + ReadRecord.KIND_OFFSET) == ReadRecord.EVENTS;
+    }
+
+    /** Returns whether the current query was added by {@link #offerLocal}. */
+    boolean isLocal() {
+        return ring.getInt(current + ReadRecord.KIND_OFFSET) == ReadRecord.LOCAL_QUERY;
+    }
+
+    /** Returns the id of the connection that sent the query. */
+    public long connectionId() {
+        return ring.getLong(current + ReadRecord.CONNECTION_ID_OFFSET);
+    }
+
+    /** Returns the number that the client gave to the query. */
+    public long correlationId() {
+        return ring.getLong(current + ReadRecord.CORRELATION_ID_OFFSET);
+    }
+
+    /** Returns the buffer that contains the current query. */
+    public DirectBuffer buffer() {
+        return ring;
+    }
+
+    /** Returns the offset of the current query in {@link #buffer()}. */
+    public int offset() {
+        return current + ReadRecord.HEADER_LENGTH;
+    }
+
+    /** Returns the length of the current query in bytes. */
+    public int length() {
+        return ring.getInt(current + ReadRecord.LENGTH_OFFSET);
+    }
+
+    /**
+     * Removes the current query, which {@link #next} has selected.
+     *
+     * <p>This also releases the padding before the query. The padding must stay until now, because the producer may still need the padding
+     * mark to find the query before it has an outcome.
+     */
+    public void remove() {
+        head.setRelease(currentPosition + ReadRecord.alignedLength(length()));
+    }
+
+    private void checkOffer(final long readId, final int length) {
+        if (length > maxQueryLength) {
+            throw new IllegalArgumentException(
+                    "query too long: length=" + length + ", maxQueryLength=" + maxQueryLength);
+        }
+        if (readId < lastReadId) {
+            throw new IllegalArgumentException("read id decreases: readId=" + readId + ", lastReadId=" + lastReadId);
+        }
+    }
+
+    /**
+     * Writes the outcome into all pending records up to a read id. It visits each record once, so the cost does not depend on the number of
+     * outcomes.
+     */
+    private void settle(final long readId, final long outcome) {
+        final long end = tail.getPlain();
+        while (pendingPosition != end) {
+            final long padding = isPadding(pendingPosition) ? capacity - place(pendingPosition) : 0;
+            final int record = place(pendingPosition + padding);
+            if (ring.getLong(record + ReadRecord.READ_ID_OFFSET) > readId) {
+                return;
+            }
+            final int length = ring.getInt(record + ReadRecord.LENGTH_OFFSET);
+            ring.putLongRelease(record + ReadRecord.OUTCOME_OFFSET, outcome);
+            pendingPosition += padding + ReadRecord.alignedLength(length);
+        }
+    }
+
+    private boolean isPadding(final long position) {
+        return ring.getLong(place(position) + ReadRecord.READ_ID_OFFSET) == ReadRecord.PADDING;
+    }
+
+    private int place(final long position) {
+        return (int) position & (capacity - 1);
+    }
+}

@@ -1,0 +1,131 @@
+package io.balsa.apply;
+
+import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
+import io.balsa.codec.sbe.entry.TimeEntryDecoder;
+import io.balsa.log.LogCursor;
+import io.balsa.statemachine.StateHash;
+import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.TimedStateMachine;
+import io.balsa.statemachine.Timers;
+import io.balsa.statemachine.UnknownVersionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The clock of the cluster and its timers on one replica. Only log entries change the time, so all replicas call their state machines at
+ * the same position of the log.
+ *
+ * <p>Threading: the apply thread.
+ */
+final class ReplicatedClock implements Timers {
+    private final @Nullable TimedStateMachine machine;
+    private final MachineCalls calls;
+    private final TimerQueue timers = new TimerQueue();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final TimeEntryDecoder entry = new TimeEntryDecoder();
+    private long timeMs;
+
+    /** @param stateMachine gets the clock if it is a {@link TimedStateMachine} */
+    ReplicatedClock(final StateMachine stateMachine, final MachineCalls calls) {
+        machine = stateMachine instanceof TimedStateMachine timed ? timed : null;
+        this.calls = calls;
+        if (machine != null) {
+            machine.useTimers(this);
+        }
+    }
+
+    /**
+     * Sets the clock to the time in an entry, and expires at most one timer. So a node with a million expired timers still answers its
+     * members between them.
+     *
+     * @return whether the entry is complete; otherwise this method must be called again with the same entry
+     */
+    boolean onEntry(final LogCursor cursor) {
+        PayloadLength.check(cursor, TimeEntryDecoder.BLOCK_LENGTH);
+        final TimedStateMachine timed = timed();
+        timeMs = Math.max(
+                timeMs,
+                entry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), header)
+                        .timeMs());
+        if (timers.firstExpiry() > timeMs) {
+            return true;
+        }
+        final long id = timers.firstId();
+        final long expiryMs = timers.firstExpiry();
+        timers.remove(id);
+        calls.expire(timed, id, expiryMs);
+        return false;
+    }
+
+    /** Returns a copy for a snapshot, or null if the clock was never set and there are no timers. */
+    @Nullable
+    ClockImage image() {
+        return timeMs == 0 && timers.size() == 0 ? null : new ClockImage(timeMs, timers.view());
+    }
+
+    /** Replaces time and timers with those of a snapshot. Without a clock in the snapshot, the time is 0. */
+    void restart(final long newTimeMs) {
+        if (newTimeMs != 0) {
+            timed();
+        }
+        timeMs = newTimeMs;
+        timers.clear();
+    }
+
+    /** Adds a timer of a snapshot. */
+    void restore(final long timerId, final long expiryMs) {
+        timers.put(timerId, expiryMs);
+    }
+
+    /** Returns the time at which the next timer expires, or {@link #NOT_SCHEDULED}. */
+    long nextExpiryMs() {
+        return timers.firstExpiry();
+    }
+
+    /** Returns a hash of time and timers, 0 if the clock was never set. */
+    long stateHash() {
+        long sum = timeMs;
+        for (int place = 0; place < timers.size(); place++) {
+            // A sum, because the order of the heap depends on the past.
+            sum += StateHash.mix(timers.idAt(place), timers.expiryAt(place));
+        }
+        return sum;
+    }
+
+    @Override
+    public long timeMs() {
+        return timeMs;
+    }
+
+    @Override
+    public void schedule(final long timerId, final long expiryMs) {
+        calls.checkApplying();
+        if (expiryMs == NOT_SCHEDULED) {
+            throw new IllegalArgumentException("a timer needs a time: timerId=" + timerId + ", timeMs=" + expiryMs);
+        }
+        timers.put(timerId, Math.max(expiryMs, timeMs + 1));
+    }
+
+    @Override
+    public boolean cancel(final long timerId) {
+        calls.checkApplying();
+        return timers.remove(timerId);
+    }
+
+    @Override
+    public long expiryMs(final long timerId) {
+        return timers.expiryOf(timerId);
+    }
+
+    @Override
+    public int count() {
+        return timers.size();
+    }
+
+    private TimedStateMachine timed() {
+        if (machine == null) {
+            throw new UnknownVersionException("the log sets a clock, which this state machine does not use: it is not"
+                    + " a " + TimedStateMachine.class.getSimpleName());
+        }
+        return machine;
+    }
+}

@@ -1,0 +1,192 @@
+package io.balsa.apply;
+
+import io.balsa.statemachine.StateHash;
+import io.balsa.statemachine.StateMemory;
+import java.util.Arrays;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Off-heap memory for stored replies of any length. Each reply is a chain of small blocks, so there is no fragmentation.
+ *
+ * <pre>
+ *            0         4          8          12                          64
+ *            +---------+----------+----------+---------------------------+
+ *   first    | next    | status   | length   | reply bytes ...           |
+ *            +---------+----------+----------+---------------------------+
+ *   further  | next    | reply bytes ...                                 |
+ *            +---------+-------------------------------------------------+
+ * </pre>
+ *
+ * <p>The id of a reply is the number of its first block. Block 0 is never used, so 0 means no reply. Free blocks are also connected through
+ * {@code next}.
+ *
+ * <p>If there are no free blocks, the store allocates a chunk of memory and keeps it for reuse. So the store never becomes smaller. Chunks
+ * are small, because the caller waits until a new chunk is cleared.
+ *
+ * <p>Threading: one thread. Ownership: buffers are borrowed for the call.
+ */
+final class ReplyStore {
+    /** Value for no reply. */
+    static final int NONE = 0;
+    /**
+     * Length of a block in bytes. The number of used blocks decides which sessions are evicted. So all replicas must use the same value.
+     */
+    static final int BLOCK_LENGTH = 64;
+
+    private static final int CHUNK_SHIFT = 10;
+    private static final int BLOCKS_PER_CHUNK = 1 << CHUNK_SHIFT;
+    private static final int BLOCK_MASK = BLOCKS_PER_CHUNK - 1;
+    private static final int CHUNK_LENGTH = BLOCKS_PER_CHUNK * BLOCK_LENGTH;
+
+    private static final int NEXT_OFFSET = 0;
+    private static final int STATUS_OFFSET = 4;
+    private static final int LENGTH_OFFSET = 8;
+    private static final int FIRST_DATA_OFFSET = 12;
+    private static final int FURTHER_DATA_OFFSET = 4;
+    private static final int FIRST_DATA_LENGTH = BLOCK_LENGTH - FIRST_DATA_OFFSET;
+    private static final int FURTHER_DATA_LENGTH = BLOCK_LENGTH - FURTHER_DATA_OFFSET;
+
+    private UnsafeBuffer[] chunks = new UnsafeBuffer[0];
+    /** First block in the chain of free blocks. */
+    private int freeBlock = NONE;
+    /** Lowest block that was never used. All blocks from here on are unused memory. */
+    private int freshBlock = NONE + 1;
+
+    private long usedBlocks;
+
+    /** Reserves memory at the start. As long as the replies fit into it, the store never waits for the operating system. */
+    ReplyStore(final long initialBytes) {
+        if (initialBytes < 0) {
+            throw new IllegalArgumentException("initial reply memory is negative: bytes=" + initialBytes);
+        }
+        while (reservedBytes() < initialBytes) {
+            addChunk();
+        }
+    }
+
+    /** Returns the length of all used blocks in bytes. */
+    long usedBytes() {
+        return usedBlocks * BLOCK_LENGTH;
+    }
+
+    /** Returns the length of all allocated memory in bytes. */
+    long reservedBytes() {
+        return (long) chunks.length * CHUNK_LENGTH;
+    }
+
+    /** Stores a copy of a reply and returns its id. */
+    int store(final int status, final DirectBuffer source, final int offset, final int length) {
+        final int first = takeBlock();
+        MutableDirectBuffer chunk = chunkOf(first);
+        int position = positionOf(first);
+        chunk.putInt(position + STATUS_OFFSET, status);
+        chunk.putInt(position + LENGTH_OFFSET, length);
+        int copied = Math.min(length, FIRST_DATA_LENGTH);
+        chunk.putBytes(position + FIRST_DATA_OFFSET, source, offset, copied);
+        while (copied < length) {
+            final int block = takeBlock();
+            chunk.putInt(position + NEXT_OFFSET, block);
+            chunk = chunkOf(block);
+            position = positionOf(block);
+            final int part = Math.min(length - copied, FURTHER_DATA_LENGTH);
+            chunk.putBytes(position + FURTHER_DATA_OFFSET, source, offset + copied, part);
+            copied += part;
+        }
+        chunk.putInt(position + NEXT_OFFSET, NONE);
+        return first;
+    }
+
+    /** Releases the blocks of a reply. */
+    void free(final int reply) {
+        int block = reply;
+        int last = reply;
+        while (block != NONE) {
+            usedBlocks--;
+            last = block;
+            block = next(block);
+        }
+        chunkOf(last).putInt(positionOf(last) + NEXT_OFFSET, freeBlock);
+        freeBlock = reply;
+    }
+
+    int status(final int reply) {
+        return chunkOf(reply).getInt(positionOf(reply) + STATUS_OFFSET);
+    }
+
+    int length(final int reply) {
+        return chunkOf(reply).getInt(positionOf(reply) + LENGTH_OFFSET);
+    }
+
+    /** Returns the length of the blocks of a reply in bytes. */
+    long usedBytes(final int reply) {
+        final int further = Math.max(0, length(reply) - FIRST_DATA_LENGTH);
+        return (long) BLOCK_LENGTH * (1 + (further + FURTHER_DATA_LENGTH - 1) / FURTHER_DATA_LENGTH);
+    }
+
+    /** Copies the bytes of a reply to {@code target}, which must have space for {@link #length} bytes. */
+    void copyTo(final int reply, final MutableDirectBuffer target, final int offset) {
+        final int length = length(reply);
+        int copied = Math.min(length, FIRST_DATA_LENGTH);
+        target.putBytes(offset, chunkOf(reply), positionOf(reply) + FIRST_DATA_OFFSET, copied);
+        int block = next(reply);
+        while (copied < length) {
+            final int part = Math.min(length - copied, FURTHER_DATA_LENGTH);
+            target.putBytes(offset + copied, chunkOf(block), positionOf(block) + FURTHER_DATA_OFFSET, part);
+            copied += part;
+            block = next(block);
+        }
+    }
+
+    /** Returns {@code seed} with the status, length and bytes of a reply mixed in. */
+    long hash(final int reply, final long seed) {
+        final int length = length(reply);
+        long hash = StateHash.mix(StateHash.mix(seed, status(reply)), length);
+        int done = Math.min(length, FIRST_DATA_LENGTH);
+        hash = StateHash.mix(hash, chunkOf(reply), positionOf(reply) + FIRST_DATA_OFFSET, done);
+        int block = next(reply);
+        while (done < length) {
+            final int part = Math.min(length - done, FURTHER_DATA_LENGTH);
+            hash = StateHash.mix(hash, chunkOf(block), positionOf(block) + FURTHER_DATA_OFFSET, part);
+            done += part;
+            block = next(block);
+        }
+        return hash;
+    }
+
+    private int takeBlock() {
+        usedBlocks++;
+        final int reused = freeBlock;
+        if (reused != NONE) {
+            freeBlock = next(reused);
+            return reused;
+        }
+        if (freshBlock >> CHUNK_SHIFT == chunks.length) {
+            addChunk();
+        }
+        return freshBlock++;
+    }
+
+    private void addChunk() {
+        if (chunks.length > Integer.MAX_VALUE >> CHUNK_SHIFT) {
+            throw new IllegalStateException("no more space for replies: reservedBytes=" + reservedBytes()
+                    + "; decrease the window of sessions, their number, or the limit for stored replies");
+        }
+        final UnsafeBuffer[] more = Arrays.copyOf(chunks, chunks.length + 1);
+        more[chunks.length] = new UnsafeBuffer(StateMemory.collected(CHUNK_LENGTH, BLOCK_LENGTH));
+        chunks = more;
+    }
+
+    private int next(final int block) {
+        return chunkOf(block).getInt(positionOf(block) + NEXT_OFFSET);
+    }
+
+    private UnsafeBuffer chunkOf(final int block) {
+        return chunks[block >> CHUNK_SHIFT];
+    }
+
+    private static int positionOf(final int block) {
+        return (block & BLOCK_MASK) * BLOCK_LENGTH;
+    }
+}

@@ -1,0 +1,93 @@
+package io.balsa.apply;
+
+import io.balsa.client.ResponseStatus;
+import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.StateMemory;
+import java.nio.charset.StandardCharsets;
+import org.agrona.BitUtil;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The only response that is being written or waits to be sent.
+ *
+ * <p>Threading: the apply thread. Ownership: the state machine borrows the view between {@link #open} and {@link #seal}. The bytes do not
+ * change until the next {@code open}.
+ */
+final class ResponseBuffer implements ResponseWriter {
+    private final UnsafeBuffer memory;
+    private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private int capacity;
+    private int length;
+
+    /** Reserves memory for a response. */
+    ResponseBuffer(final int maxResponseLength) {
+        if (maxResponseLength < 1) {
+            throw new IllegalArgumentException(
+                    "maximum length of a response is too low: maxResponseLength=" + maxResponseLength);
+        }
+        capacity = maxResponseLength;
+        memory = new UnsafeBuffer(StateMemory.collected(maxResponseLength, BitUtil.CACHE_LINE_LENGTH));
+    }
+
+    /** Starts an empty response with a maximum length. */
+    void open(final int maxResponseLength) {
+        capacity = maxResponseLength;
+        view.wrap(room(maxResponseLength), 0, maxResponseLength);
+        length = 0;
+    }
+
+    /** Returns the memory of {@link #bytes}. Makes it larger if necessary. */
+    MutableDirectBuffer room(final int bytes) {
+        if (bytes > memory.capacity()) {
+            memory.wrap(StateMemory.collected(bytes, BitUtil.CACHE_LINE_LENGTH));
+        }
+        return memory;
+    }
+
+    /** Ends the access of the state machine. */
+    void seal() {
+        if (BorrowedViews.REVOKED) {
+            view.wrap(0, 0);
+        }
+    }
+
+    /** Replaces the response with a text for people. If the text is too long, the rest is cut off. */
+    void explain(final String text) {
+        final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        length = Math.min(bytes.length, capacity);
+        memory.putBytes(0, bytes, 0, length);
+    }
+
+    /** Returns {@code RESPONSE_TOO_LARGE} if the response is too long to be sent, otherwise {@code OK}. */
+    ResponseStatus status() {
+        return length > capacity ? ResponseStatus.RESPONSE_TOO_LARGE : ResponseStatus.OK;
+    }
+
+    /** Returns the number of bytes to send. It is 0 if the response is too long. */
+    int sendLength() {
+        return length > capacity ? 0 : length;
+    }
+
+    MutableDirectBuffer bytes() {
+        return memory;
+    }
+
+    @Override
+    public MutableDirectBuffer buffer() {
+        return view;
+    }
+
+    @Override
+    public int capacity() {
+        return capacity;
+    }
+
+    @Override
+    public void length(final int responseLength) {
+        if (responseLength < 0) {
+            throw new IllegalArgumentException("response length is negative: length=" + responseLength);
+        }
+        length = responseLength;
+    }
+}

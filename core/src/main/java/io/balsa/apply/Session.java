@@ -1,0 +1,179 @@
+package io.balsa.apply;
+
+import io.balsa.statemachine.StateHash;
+import org.agrona.BitUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of one client session on a replica: the applied commands and their replies.
+ *
+ * <pre>
+ *   sequences    1 ... acked | acked + 1 ............ acked + window | ...
+ *                forgotten   | applied with reply, or not yet seen   | rejected
+ * </pre>
+ *
+ * <p>Commands may arrive in any order, and the window limits the memory for this. A command in the window was applied if and only if its
+ * reply is stored here. See section 6.3 of the dissertation.
+ *
+ * <p>Threading: the apply thread.
+ */
+final class Session {
+    /** Neighbours in the order of last use. {@link SessionTable} maintains them. */
+    Session older = this;
+
+    Session newer = this;
+
+    private long id;
+    private int window;
+    /** See {@link SessionUsers}. */
+    private @Nullable String owner;
+
+    private long ackedSequence;
+    /** Highest applied sequence number. There are no replies after it. */
+    private long newestSequence;
+    /**
+     * Ids of the replies. The index is the low bits of the sequence number. The array has at least {@code window} elements, so each
+     * sequence number of a window has its own element.
+     */
+    private int[] replies = new int[0];
+
+    private int mask;
+
+    /** Starts a session. The object may be reused after {@link #clear}. */
+    void open(final long sessionId, final int sessionWindow) {
+        final int slots = BitUtil.findNextPositivePowerOfTwo(sessionWindow);
+        if (replies.length < slots) {
+            replies = new int[slots];
+        }
+        id = sessionId;
+        window = sessionWindow;
+        owner = null;
+        mask = replies.length - 1;
+        ackedSequence = 0;
+        newestSequence = 0;
+    }
+
+    long id() {
+        return id;
+    }
+
+    @Nullable
+    String owner() {
+        return owner;
+    }
+
+    void owner(final @Nullable String name) {
+        owner = name;
+    }
+
+    int window() {
+        return window;
+    }
+
+    long ackedSequence() {
+        return ackedSequence;
+    }
+
+    /** Returns the highest sequence number that was applied or acknowledged, 0 for none. */
+    long lastSequence() {
+        return Math.max(newestSequence, ackedSequence);
+    }
+
+    /** Returns whether the reply of a command was deleted, because the client has acknowledged it. */
+    boolean isForgotten(final long sequence) {
+        return sequence <= ackedSequence;
+    }
+
+    /** Returns whether a command that is not forgotten is after the window. Uses a difference, because a sum may overflow. */
+    boolean isBeyondWindow(final long sequence) {
+        return sequence - ackedSequence > window;
+    }
+
+    /** Returns the id of the reply to a command in the window, or {@link ReplyStore#NONE} if the command was not applied. */
+    int reply(final long sequence) {
+        return replies[slot(sequence)];
+    }
+
+    /** Records that a command in the window was applied. */
+    void keep(final long sequence, final int reply) {
+        replies[slot(sequence)] = reply;
+        newestSequence = Math.max(newestSequence, sequence);
+    }
+
+    /** Deletes the replies up to {@code sequence}, which the client has received, and moves the window. Ignores an old acknowledgement. */
+    void acknowledge(final long sequence, final ReplyStore store) {
+        if (sequence > ackedSequence) {
+            freeUntil(Math.min(sequence, newestSequence), store);
+            ackedSequence = sequence;
+        }
+    }
+
+    /** Deletes all replies. */
+    void clear(final ReplyStore store) {
+        freeUntil(newestSequence, store);
+    }
+
+    /** Restores the acknowledged sequence number of a new session from a snapshot. The caller adds the replies next. */
+    void restore(final long lastAckedSequence) {
+        ackedSequence = lastAckedSequence;
+    }
+
+    /** Returns the number of stored replies. */
+    int replyCount() {
+        final long count = newestSequence - ackedSequence;
+        int kept = 0;
+        for (int i = 1; i <= count; i++) {
+            kept += reply(ackedSequence + i) == ReplyStore.NONE ? 0 : 1;
+        }
+        return kept;
+    }
+
+    /** Calls the visitor for each stored reply, in the order of sequence numbers. */
+    void forEachReply(final ReplyVisitor visitor) {
+        final long count = newestSequence - ackedSequence;
+        for (int i = 1; i <= count; i++) {
+            final int reply = reply(ackedSequence + i);
+            if (reply != ReplyStore.NONE) {
+                visitor.onReply(ackedSequence + i, reply);
+            }
+        }
+    }
+
+    /** Receives the ids of replies. */
+    @FunctionalInterface
+    interface ReplyVisitor {
+        void onReply(long sequence, int reply);
+    }
+
+    /** Returns {@code seed} with the state of this session mixed in, in the order of sequence numbers. */
+    long hash(final long seed, final ReplyStore store) {
+        long hash = StateHash.mix(StateHash.mix(StateHash.mix(seed, id), window), ackedSequence);
+        if (owner != null) {
+            hash = StateHash.mix(hash, owner.hashCode());
+        }
+        final long count = newestSequence - ackedSequence;
+        for (int i = 1; i <= count; i++) {
+            final int reply = reply(ackedSequence + i);
+            if (reply != ReplyStore.NONE) {
+                hash = store.hash(reply, StateHash.mix(hash, ackedSequence + i));
+            }
+        }
+        return hash;
+    }
+
+    /** Uses a counter, because the highest possible sequence number has no successor that could end the loop. */
+    private void freeUntil(final long lastSequence, final ReplyStore store) {
+        final long count = lastSequence - ackedSequence;
+        for (int i = 1; i <= count; i++) {
+            final int slot = slot(ackedSequence + i);
+            if (replies[slot] != ReplyStore.NONE) {
+                store.free(replies[slot]);
+                replies[slot] = ReplyStore.NONE;
+            }
+        }
+    }
+
+    private int slot(final long sequence) {
+        return (int) sequence & mask;
+    }
+}

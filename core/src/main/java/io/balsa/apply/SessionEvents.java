@@ -1,0 +1,127 @@
+package io.balsa.apply;
+
+import io.balsa.statemachine.Events;
+import io.balsa.statemachine.StateHash;
+import java.util.function.LongConsumer;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events of all sessions on one replica. They depend only on the log, so all replicas keep and delete the same events.
+ *
+ * <p>Threading: the apply thread.
+ */
+final class SessionEvents implements Events {
+    private static final long MAX_SESSION_BYTES = 1 << 20;
+
+    private final SessionTable sessions;
+    private final MachineCalls calls;
+    private final ReplyStore store = new ReplyStore(0);
+    private final Long2ObjectHashMap<EventQueue> queueBySession = new Long2ObjectHashMap<>();
+    private LongConsumer listener = sessionId -> {};
+    private boolean isActive;
+
+    SessionEvents(final SessionTable sessions, final MachineCalls calls) {
+        this.sessions = sessions;
+        this.calls = calls;
+    }
+
+    /** Sets the only listener, which gets the id of each session that has a new event or has ended. */
+    void listen(final LongConsumer newListener) {
+        listener = newListener;
+    }
+
+    /** Sets whether the active command version allows events. */
+    void activate(final boolean active) {
+        isActive = active;
+    }
+
+    @Override
+    public long send(final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
+        calls.checkApplying();
+        if (length > MAX_LENGTH) {
+            throw new IllegalArgumentException(
+                    "event too long: length=" + length + ", limit=" + MAX_LENGTH + "; send it in parts");
+        }
+        if (!isActive || !sessions.isOpen(sessionId)) {
+            return NO_SESSION;
+        }
+        EventQueue queue = queueBySession.get(sessionId);
+        if (queue == null) {
+            queue = addQueue(sessionId, 1);
+        }
+        final long number = queue.add(buffer, offset, length, maxSessionBytes());
+        listener.accept(sessionId);
+        return number;
+    }
+
+    /** Deletes the events of a session that has ended. */
+    void end(final long sessionId) {
+        final EventQueue queue = queueBySession.remove(sessionId);
+        if (queue != null) {
+            queue.clear();
+        }
+        listener.accept(sessionId);
+    }
+
+    /** Deletes all events, because a snapshot replaces the state. */
+    void clear() {
+        queueBySession.forEachLong((sessionId, queue) -> queue.clear());
+        queueBySession.clear();
+    }
+
+    /** Adds the queue of a session. If it comes from a snapshot, the caller adds its events next. */
+    EventQueue addQueue(final long sessionId, final long firstNumber) {
+        final EventQueue queue = new EventQueue(store, firstNumber);
+        queueBySession.put(sessionId, queue);
+        return queue;
+    }
+
+    /** Returns the events of a session, or null if it never had any. */
+    @Nullable
+    EventQueue queue(final long sessionId) {
+        return queueBySession.get(sessionId);
+    }
+
+    /** Returns the number of sessions that have had events. */
+    int queueCount() {
+        return queueBySession.size();
+    }
+
+    /** Calls the visitor for each session that has had events, in the order of their last use. */
+    void forEach(final QueueVisitor visitor) {
+        sessions.forEach((session, replies) -> {
+            final EventQueue queue = queueBySession.get(session.id());
+            if (queue != null) {
+                visitor.onQueue(session.id(), queue);
+            }
+        });
+    }
+
+    /** Returns the memory that the events use, in bytes. */
+    long usedBytes() {
+        return store.usedBytes();
+    }
+
+    /** Returns a hash of all events, 0 if there never were any. */
+    long stateHash() {
+        if (queueBySession.isEmpty()) {
+            return 0;
+        }
+        final long[] hash = {StateHash.SEED};
+        forEach((sessionId, queue) -> hash[0] = queue.hash(StateHash.mix(hash[0], sessionId)));
+        return hash[0];
+    }
+
+    private long maxSessionBytes() {
+        final long share = sessions.maxReplyBytes() / sessions.maxSessions();
+        return Math.max(MAX_LENGTH, Math.min(MAX_SESSION_BYTES, share));
+    }
+
+    /** Receives the queues of sessions. */
+    @FunctionalInterface
+    interface QueueVisitor {
+        void onQueue(long sessionId, EventQueue queue);
+    }
+}

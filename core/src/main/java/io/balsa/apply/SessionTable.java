@@ -1,0 +1,365 @@
+package io.balsa.apply;
+
+import io.balsa.client.ResponseStatus;
+import io.balsa.statemachine.SessionEnd;
+import io.balsa.statemachine.SessionSummary;
+import io.balsa.statemachine.StateHash;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages the client sessions of a replica. It ensures that each command takes effect exactly once, even if the log contains it several
+ * times (dissertation, section 6.3).
+ *
+ * <p>The table is part of the replicated state. Each decision depends only on the log entries so far, so all replicas decide alike. The
+ * limits come from the entries that open sessions. The least recently used session is the one whose last entry has the lowest index.
+ *
+ * <p>The state is hashed and written in a fixed order: from the least to the most recently used session, and in each session by sequence
+ * number.
+ *
+ * <p>Memory: each open session needs about 150 bytes and 4 bytes for each command of its window, whose size is rounded up to a power of
+ * two. Replies are in off-heap blocks of {@value ReplyStore#BLOCK_LENGTH} bytes. All replies together use at most {@code maxReplyBytes}, or
+ * the memory for the replies of one session if that is more. Memory is reused but never released, so a table that has reached its full size
+ * allocates nothing.
+ *
+ * <p>Threading: the apply thread. Ownership: buffers are borrowed for the call.
+ */
+public final class SessionTable {
+    /** Maximum window of a session. A larger window in the log is reduced to this one. */
+    public static final int MAX_WINDOW = 1 << 16;
+    /** Maximum limit for responses in bytes. A larger limit in the log is reduced to this one. */
+    public static final int MAX_RESPONSE_BYTES = 8 << 20;
+    /** Memory for a reply of a few dozen bytes. */
+    public static final int SHORT_REPLY_BYTES = ReplyStore.BLOCK_LENGTH;
+
+    /** Is notified when the log opens or ends a session. Loading a snapshot causes no calls. */
+    interface Listener {
+        void onOpened(long sessionId);
+
+        void onEnded(long sessionId, SessionEnd reason);
+    }
+
+    private static final Listener NO_LISTENER = new Listener() {
+        @Override
+        public void onOpened(final long sessionId) {}
+
+        @Override
+        public void onEnded(final long sessionId, final SessionEnd reason) {}
+    };
+
+    private final ReplyStore replies;
+    private final Long2ObjectHashMap<Session> sessionById = new Long2ObjectHashMap<>();
+    /** Objects of closed sessions, for reuse. */
+    private final ArrayDeque<Session> spare = new ArrayDeque<>();
+    /**
+     * Connects the two ends of the list of sessions, which is in the order of last use. {@code newer} is the least recently used session,
+     * and {@code older} the most recently used one.
+     */
+    private final Session ends = new Session();
+
+    private Listener listener = NO_LISTENER;
+    private int maxSessions = 1;
+    private long maxReplyBytes;
+    private int maxResponseBytes;
+    private long evictedCount;
+
+    /** The session of the command that the last {@link #admit} accepted, or null if the command was rejected. */
+    private @Nullable Session current;
+
+    private long currentSequence;
+
+    /**
+     * Creates an empty table.
+     *
+     * @param initialReplyBytes memory to reserve for replies at the start, in bytes, at least 0; it grows if necessary
+     */
+    public SessionTable(final long initialReplyBytes) {
+        replies = new ReplyStore(initialReplyBytes);
+    }
+
+    /** Sets the only listener. */
+    void report(final Listener newListener) {
+        listener = newListener;
+    }
+
+    /**
+     * Opens a session and applies the limits in its entry. Evicts the least recently used sessions that exceed these limits.
+     *
+     * @param sessionId index of the entry
+     * @param window maximum number of commands without an acknowledged reply; changed to the range from 1 to {@link #MAX_WINDOW}
+     * @param maxSessions maximum number of open sessions from now on, including this one; at least 1 is used
+     * @param maxReplyBytes maximum memory for stored replies from now on; 0 or less: no limit
+     * @return the window after this change
+     */
+    public int open(final long sessionId, final int window, final int maxSessions, final long maxReplyBytes) {
+        final Session session = newSession(sessionId, Math.min(Math.max(window, 1), MAX_WINDOW));
+        this.maxSessions = Math.max(maxSessions, 1);
+        this.maxReplyBytes = maxReplyBytes > 0 ? maxReplyBytes : Long.MAX_VALUE;
+        evictOldestBeyondLimits();
+        listener.onOpened(sessionId);
+        return session.window();
+    }
+
+    /**
+     * Sets the limit for responses to commands from now on.
+     *
+     * @param bytes limit, at most {@link #MAX_RESPONSE_BYTES} is used. Negative: the limit changes only if there already is one. 0: no
+     *     change
+     */
+    void limitResponses(final int bytes) {
+        if (bytes > 0) {
+            maxResponseBytes = Math.min(bytes, MAX_RESPONSE_BYTES);
+        } else if (bytes < 0 && maxResponseBytes > 0) {
+            maxResponseBytes = -Math.max(bytes, -MAX_RESPONSE_BYTES);
+        }
+    }
+
+    /** Returns the limit for responses to commands in bytes, or 0 if the log has none yet. */
+    int maxResponseBytes() {
+        return maxResponseBytes;
+    }
+
+    /**
+     * Closes a session and deletes its replies.
+     *
+     * @return false if the session does not exist
+     */
+    public boolean close(final long sessionId) {
+        final Session session = sessionById.get(sessionId);
+        if (session == null) {
+            return false;
+        }
+        remove(session);
+        listener.onEnded(sessionId, SessionEnd.CLOSED);
+        return true;
+    }
+
+    /**
+     * Decides whether a committed command is applied. Marks its session as the most recently used one and applies its acknowledgement.
+     *
+     * @param sequence number of the command in its session, from 1
+     * @param ackedSequence the client has received the replies of all commands up to this one
+     */
+    public Admission admit(final long sessionId, final long sequence, final long ackedSequence) {
+        current = null;
+        final Session session = sessionById.get(sessionId);
+        if (session == null) {
+            return Admission.SESSION_UNKNOWN;
+        }
+        touch(session);
+        session.acknowledge(ackedSequence, replies);
+        if (session.isForgotten(sequence)) {
+            return Admission.REPLY_EVICTED;
+        }
+        if (session.isBeyondWindow(sequence)) {
+            return Admission.WINDOW_EXCEEDED;
+        }
+        current = session;
+        currentSequence = sequence;
+        return session.reply(sequence) == ReplyStore.NONE ? Admission.APPLY : Admission.DUPLICATE;
+    }
+
+    /**
+     * Stores the reply of the last accepted command, which was just applied. If all replies use too much memory, evicts the least recently
+     * used sessions, but never the session of this command.
+     *
+     * @param length length of the reply in bytes, at least 0
+     */
+    public void complete(final ResponseStatus status, final DirectBuffer buffer, final int offset, final int length) {
+        final Session session = current;
+        if (session == null || session.reply(currentSequence) != ReplyStore.NONE) {
+            throw new IllegalStateException(
+                    "a command was completed that must not be applied: last admitted sequence=" + currentSequence);
+        }
+        session.keep(currentSequence, replies.store(status.code(), buffer, offset, length));
+        evictOldestBeyondLimits();
+    }
+
+    /** Returns the stored status of the last command, which must be a duplicate. */
+    public ResponseStatus repeatStatus() {
+        return ResponseStatus.of(replies.status(duplicate()));
+    }
+
+    /** Returns the length of the stored reply of the last command in bytes. The command must be a duplicate. */
+    public int repeatLength() {
+        return replies.length(duplicate());
+    }
+
+    /**
+     * Copies the stored reply of the last command, which must be a duplicate.
+     *
+     * @param target buffer with space for {@link #repeatLength} bytes from offset 0
+     * @return length of the reply in bytes
+     */
+    public int repeatReply(final MutableDirectBuffer target) {
+        final int reply = duplicate();
+        replies.copyTo(reply, target, 0);
+        return replies.length(reply);
+    }
+
+    /** Returns whether a session is open. */
+    boolean isOpen(final long sessionId) {
+        return sessionById.containsKey(sessionId);
+    }
+
+    /** Sets the owner of a session, if it is open. */
+    void own(final long sessionId, final @Nullable String owner) {
+        final Session session = sessionById.get(sessionId);
+        if (session != null) {
+            session.owner(owner);
+        }
+    }
+
+    /** Returns the owner of a session, or null if it has none or is not open. */
+    @Nullable
+    String ownerOf(final long sessionId) {
+        final Session session = sessionById.get(sessionId);
+        return session == null ? null : session.owner();
+    }
+
+    /** Returns the number of open sessions. */
+    public int sessionCount() {
+        return sessionById.size();
+    }
+
+    /** Returns the number of sessions evicted since the start. */
+    public long evictedCount() {
+        return evictedCount;
+    }
+
+    /** Returns the memory used by stored replies, in bytes. */
+    public long replyBytes() {
+        return replies.usedBytes();
+    }
+
+    /** Returns the memory reserved for replies, in bytes. */
+    public long reservedReplyBytes() {
+        return replies.reservedBytes();
+    }
+
+    /**
+     * Returns a hash of the whole table. It is equal on replicas that have applied the same entries. The cost grows with the size of the
+     * table.
+     */
+    public long stateHash() {
+        long hash = StateHash.mix(StateHash.mix(StateHash.SEED, maxSessions), maxReplyBytes);
+        if (maxResponseBytes > 0) {
+            hash = StateHash.mix(hash, maxResponseBytes);
+        }
+        for (Session session = ends.newer; session != ends; session = session.newer) {
+            hash = session.hash(hash, replies);
+        }
+        return hash;
+    }
+
+    int maxSessions() {
+        return maxSessions;
+    }
+
+    long maxReplyBytes() {
+        return maxReplyBytes;
+    }
+
+    /** Describes all sessions. Allocates, so it is for tools. */
+    public List<SessionSummary> summaries() {
+        final List<SessionSummary> all = new ArrayList<>();
+        forEach((session, store) -> all.add(new SessionSummary(
+                session.id(), Objects.requireNonNullElse(session.owner(), ""), session.lastSequence())));
+        return all;
+    }
+
+    /** Calls the visitor for each session, from the least to the most recently used one. */
+    void forEach(final BiConsumer<Session, ReplyStore> visitor) {
+        for (Session session = ends.newer; session != ends; session = session.newer) {
+            visitor.accept(session, replies);
+        }
+    }
+
+    /** Removes all sessions and sets the limits from a snapshot. The caller restores the sessions next. */
+    void restart(final int restoredMaxSessions, final long restoredMaxReplyBytes) {
+        while (ends.newer != ends) {
+            remove(ends.newer);
+        }
+        current = null;
+        maxSessions = restoredMaxSessions;
+        maxReplyBytes = restoredMaxReplyBytes;
+        maxResponseBytes = 0;
+    }
+
+    /** Restores a session as the most recently used one. The caller restores its replies next. */
+    void restore(final long sessionId, final int window, final long ackedSequence) {
+        newSession(sessionId, window).restore(ackedSequence);
+    }
+
+    /** Restores a reply of the last restored session. */
+    void restoreReply(final long sequence, final ResponseStatus status, final DirectBuffer buffer, final int length) {
+        ends.older.keep(sequence, replies.store(status.code(), buffer, 0, length));
+    }
+
+    private int duplicate() {
+        final Session session = current;
+        final int reply = session == null ? ReplyStore.NONE : session.reply(currentSequence);
+        if (reply == ReplyStore.NONE) {
+            throw new IllegalStateException("no reply is stored: last admitted sequence=" + currentSequence);
+        }
+        return reply;
+    }
+
+    private Session newSession(final long sessionId, final int window) {
+        if (sessionById.containsKey(sessionId)) {
+            throw new IllegalStateException("session opened twice: sessionId=" + sessionId);
+        }
+        final Session reused = spare.pollLast();
+        final Session session = reused == null ? new Session() : reused;
+        session.open(sessionId, window);
+        sessionById.put(sessionId, session);
+        linkNewest(session);
+        return session;
+    }
+
+    private void evictOldestBeyondLimits() {
+        while (sessionById.size() > 1 && (sessionById.size() > maxSessions || replies.usedBytes() > maxReplyBytes)) {
+            evictedCount++;
+            final long sessionId = ends.newer.id();
+            remove(ends.newer);
+            listener.onEnded(sessionId, SessionEnd.EVICTED);
+        }
+    }
+
+    private void remove(final Session session) {
+        session.clear(replies);
+        sessionById.remove(session.id());
+        unlink(session);
+        spare.addLast(session);
+        if (current == session) {
+            current = null;
+        }
+    }
+
+    private void touch(final Session session) {
+        if (ends.older != session) {
+            unlink(session);
+            linkNewest(session);
+        }
+    }
+
+    private void linkNewest(final Session session) {
+        final Session newest = ends.older;
+        session.older = newest;
+        session.newer = ends;
+        newest.newer = session;
+        ends.older = session;
+    }
+
+    private static void unlink(final Session session) {
+        session.older.newer = session.newer;
+        session.newer.older = session.older;
+    }
+}

@@ -1,0 +1,53 @@
+package io.balsa.apply;
+
+import io.balsa.statemachine.StateMachine;
+import java.util.function.LongFunction;
+
+/**
+ * The users of sessions and connections.
+ *
+ * <p>The entry that opens a session may name its owner: the user in the client's certificate, or the empty name for a client without a user.
+ * Only connections with the same user may use such a session. Any client may use a session without an owner, and its commands have no user.
+ *
+ * <p>Older builds ignore the owner. So it takes effect only in entries after the version {@link StateMachine#usersSince} became active.
+ *
+ * <p>Threading: the thread that runs the {@link ApplyAgent}, between calls of {@link ApplyAgent#doWork}.
+ */
+public final class SessionUsers {
+    private final int since;
+    private final CommandVersion version;
+    private final SessionTable sessions;
+    private LongFunction<String> connections = connectionId -> "";
+
+    SessionUsers(final int since, final CommandVersion version, final SessionTable sessions) {
+        this.since = since;
+        this.version = version;
+        this.sessions = sessions;
+    }
+
+    /** Sets the function that returns the user of a connection. By default, no connection has one. */
+    public void useConnections(final LongFunction<String> userByConnectionId) {
+        connections = userByConnectionId;
+    }
+
+    /** Returns whether the state machine knows users in any version. */
+    public boolean areKnown() {
+        return since != StateMachine.NO_USERS;
+    }
+
+    /** Returns whether new sessions get the owner in their entry. */
+    public boolean areActive() {
+        return version.inForce() >= since;
+    }
+
+    /** Returns false if a session is open and has another owner. */
+    public boolean mayUse(final long sessionId, final String user) {
+        final String owner = sessions.ownerOf(sessionId);
+        return owner == null || owner.equals(user);
+    }
+
+    /** Returns the user of a connection; empty if it has none or is closed. */
+    String ofConnection(final long connectionId) {
+        return connections.apply(connectionId);
+    }
+}

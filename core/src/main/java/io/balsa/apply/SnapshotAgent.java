@@ -1,0 +1,163 @@
+package io.balsa.apply;
+
+import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotStore;
+import io.balsa.snapshot.SnapshotWriter;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.agrona.concurrent.Agent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes snapshots, one at a time. Each duty cycle writes a limited number of bytes.
+ *
+ * <p>Threading: the apply thread calls {@link #offer}, {@link #isBusy} and {@link #poll}. All other methods run on the thread of the agent,
+ * which blocks for the disk, so it must be a separate thread. Snapshots and results are passed with release and acquire.
+ *
+ * <p>Errors: an error of the disk or of the state view, or too little memory, ends only this snapshot. {@link #poll} reports it, the file is
+ * deleted, and the previous snapshot stays the newest one.
+ */
+public final class SnapshotAgent implements Agent {
+    private final SnapshotStore store;
+    private final Runnable onResult;
+    private final AtomicReference<@Nullable AppliedSnapshot> offered = new AtomicReference<>();
+    private final AtomicReference<@Nullable SnapshotResult> result = new AtomicReference<>();
+    private volatile boolean closed;
+    private boolean busy;
+
+    private @Nullable AppliedSnapshot snapshot;
+    private @Nullable SnapshotWriter writer;
+
+    /**
+     * Creates an idle agent.
+     *
+     * @param onResult wakes the thread that polls; called by the thread of the agent
+     */
+    public SnapshotAgent(final SnapshotStore store, final Runnable onResult) {
+        this.store = store;
+        this.onResult = onResult;
+    }
+
+    @Override
+    public String roleName() {
+        return "snapshot";
+    }
+
+    /** Returns whether a snapshot is being written, or a result was not polled yet. */
+    public boolean isBusy() {
+        return busy;
+    }
+
+    /** Passes a snapshot to the agent, which closes it later. The agent must not be {@link #isBusy busy}. */
+    public void offer(final AppliedSnapshot taken) {
+        if (busy) {
+            throw new IllegalStateException("a snapshot is being written already: offered=" + taken.head());
+        }
+        busy = true;
+        // With a weaker order, this thread and onClose could each miss what the other one has written.
+        offered.set(taken);
+        if (closed) {
+            closeOffered();
+        }
+    }
+
+    /** Returns whether {@link #poll} has a result. Any thread may call this. */
+    public boolean isEnded() {
+        return result.getAcquire() != null;
+    }
+
+    /** Returns the result of the last snapshot once, or null if there is no new one. */
+    public @Nullable SnapshotResult poll() {
+        final SnapshotResult ended = result.getAcquire();
+        if (ended != null) {
+            result.setRelease(null);
+            busy = false;
+        }
+        return ended;
+    }
+
+    /** Returns the number of bytes written so far for the current snapshot, or 0 if there is none. Only for the thread of the agent. */
+    public long writtenBytes() {
+        final SnapshotWriter opened = writer;
+        return opened == null ? 0 : opened.contentLength();
+    }
+
+    @Override
+    public int doWork() {
+        final AppliedSnapshot underWay = snapshot == null ? take() : snapshot;
+        if (underWay == null) {
+            return 0;
+        }
+        try {
+            step(underWay);
+        } catch (final Exception e) {
+            end(underWay, null, e);
+        } catch (final OutOfMemoryError | StackOverflowError e) {
+            // The state is unchanged. If the error stopped this node, it would also stop the others at their snapshots.
+            end(underWay, null, new IllegalStateException("too little memory to write the snapshot: cause=" + e, e));
+        }
+        return 1;
+    }
+
+    @Override
+    public void onClose() {
+        closed = true;
+        closeOffered();
+        final AppliedSnapshot underWay = snapshot;
+        if (underWay != null) {
+            end(underWay, null, new IllegalStateException("the node stopped while the snapshot was written"));
+        }
+    }
+
+    private @Nullable AppliedSnapshot take() {
+        snapshot = offered.getAndSet(null);
+        return snapshot;
+    }
+
+    private void step(final AppliedSnapshot underWay) throws IOException {
+        final SnapshotWriter opened = writer;
+        if (opened == null) {
+            begin(underWay);
+        } else if (!underWay.write(opened)) {
+            final SnapshotFile published = opened.publish();
+            end(underWay, published, null);
+        }
+    }
+
+    private void begin(final AppliedSnapshot underWay) throws IOException {
+        final SnapshotFile newest = store.latest();
+        if (newest != null && newest.head().index() >= underWay.head().index()) {
+            // A newer snapshot was received after this one was started.
+            end(underWay, newest, null);
+        } else {
+            writer = store.newWriter(underWay.head());
+        }
+    }
+
+    private void end(final AppliedSnapshot ended, final @Nullable SnapshotFile file, final @Nullable Exception error) {
+        final SnapshotWriter opened = writer;
+        writer = null;
+        snapshot = null;
+        Exception told = error;
+        try (ended) {
+            if (opened != null) {
+                opened.close();
+            }
+        } catch (final Exception e) {
+            if (told == null) {
+                told = e;
+            } else {
+                told.addSuppressed(e);
+            }
+        }
+        result.setRelease(new SnapshotResult(ended.head(), told == null ? file : null, told));
+        onResult.run();
+    }
+
+    private void closeOffered() {
+        final AppliedSnapshot late = offered.getAndSet(null);
+        if (late != null) {
+            late.close();
+        }
+    }
+}

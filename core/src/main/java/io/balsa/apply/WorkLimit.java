@@ -1,0 +1,61 @@
+package io.balsa.apply;
+
+import org.agrona.BitUtil;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Limits the work of the apply thread in one duty cycle: the number of entries, queries or answers with events, and their time. Between two
+ * cycles, the node answers its members. Without the time limit, a leader with slow commands would lose its leadership again and again.
+ *
+ * <p>Threading: the apply thread.
+ */
+final class WorkLimit {
+    /** Maximum number of entries or queries between two reads of the clock. A read can take as long as a short command. */
+    private static final int MOST_PER_LOOK = 8;
+
+    private final int maxCount;
+    private NanoClock clock = () -> 0;
+    private long maxNs = Long.MAX_VALUE;
+    private int count;
+    private long startNs;
+
+    /** @param maxCount maximum number of entries or queries, at least 1 */
+    WorkLimit(final int maxCount) {
+        if (maxCount < 1) {
+            throw new IllegalArgumentException("apply batch must not be empty: batchLimit=" + maxCount);
+        }
+        this.maxCount = maxCount;
+    }
+
+    /** Sets the maximum time. By default, there is none. */
+    void limitTime(final NanoClock newClock, final long newMaxNs) {
+        clock = newClock;
+        maxNs = newMaxNs;
+    }
+
+    /** Starts a batch. */
+    void begin() {
+        count = 0;
+        startNs = clock.nanoTime();
+    }
+
+    /** Returns whether one more entry or query is allowed now, which is always true for the first one. */
+    boolean isOpen() {
+        return count < maxCount && (count == 0 || !isLookDue() || clock.nanoTime() - startNs < maxNs);
+    }
+
+    /** Returns whether to read the clock: after 1, 2, 4 and 8 entries, and then after each 8. */
+    private boolean isLookDue() {
+        return count % MOST_PER_LOOK == 0 || BitUtil.isPowerOfTwo(count);
+    }
+
+    /** Counts an entry or a query. */
+    void onDone() {
+        count++;
+    }
+
+    /** Returns the number of entries or queries since {@link #begin}. */
+    int count() {
+        return count;
+    }
+}

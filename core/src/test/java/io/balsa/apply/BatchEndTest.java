@@ -1,0 +1,91 @@
+package io.balsa.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.client.EgressRing;
+import io.balsa.codec.EntryType;
+import io.balsa.statemachine.ApplyException;
+import org.junit.jupiter.api.Test;
+
+class BatchEndTest {
+    private static final int BATCH = 4;
+
+    private final TestLog log = new TestLog();
+    private final JournalMachine machine = new JournalMachine();
+    private final ApplyAgent agent = new ApplyAgent(
+            log.cursor(),
+            machine,
+            new SessionTable(1024),
+            TestLog.NO_MEMBERSHIPS,
+            new ReadQueue(4096, 100),
+            new EgressRing(4096),
+            TestLog.GATEWAY_ID,
+            BATCH,
+            400);
+
+    @Test
+    void shouldCallOnBatchEndOnceForEachBatch() {
+        final long session = log.open(8, 8);
+        for (int sequence = 1; sequence <= 5; sequence++) {
+            log.command(session, sequence, 0, "a");
+        }
+        agent.onCommit(log.lastIndex());
+
+        while (agent.doWork() > 0) {
+            assertThat(machine.batchEnds).last().asString().startsWith(agent.appliedIndex() + " ");
+        }
+
+        assertThat(machine.batchEnds).containsExactly("4 after 3", "6 after 5");
+    }
+
+    /** The node answers its members between the batches. */
+    @Test
+    void shouldEndABatchWhenItTakesTooLong() {
+        final long[] nowNs = {0};
+        final ApplyAgent limited = new ApplyAgent(
+                log.cursor(),
+                machine,
+                new SessionTable(1024),
+                TestLog.NO_MEMBERSHIPS,
+                new ReadQueue(4096, 100),
+                new EgressRing(4096),
+                TestLog.GATEWAY_ID,
+                1000,
+                400);
+        limited.limitTime(() -> nowNs[0] += 10, 30);
+        for (int i = 0; i < 100; i++) {
+            log.append(EntryType.NO_OP);
+        }
+        limited.onCommit(log.lastIndex());
+
+        assertThat(limited.doWork()).isEqualTo(4);
+        assertThat(limited.doWork()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldNotCallOnBatchEndWithoutCommands() {
+        log.append(EntryType.NO_OP);
+        log.open(8, 8);
+        agent.onCommit(log.lastIndex());
+
+        agent.doWork();
+
+        assertThat(machine.batchEnds).isEmpty();
+    }
+
+    @Test
+    void shouldStopTheNodeWhenOnBatchEndThrows() {
+        machine.failsAtBatchEnd = true;
+        log.command(log.open(8, 8), 1, 0, "a");
+        agent.onCommit(log.lastIndex());
+
+        for (int i = 0; i < 2; i++) {
+            assertThatThrownBy(agent::doWork)
+                    .isInstanceOf(ApplyException.class)
+                    .hasMessageContaining("batch could not be ended: appliedIndex=2")
+                    .hasMessageContaining("asked to fail at the end of a batch");
+        }
+        assertThat(machine.batchEnds).hasSize(1);
+    }
+}
