@@ -173,9 +173,7 @@ final class AddressExchange implements AnnouncementHandler {
             membership = raft.membership();
             peers.forEach(peer -> peer.toldChange = UNTOLD);
         }
-        IntStream.range(0, membership.memberCount())
-                .map(membership::memberAt)
-                .filter(membership::isLearner)
+        IntStream.of(membership.learners())
                 .forEach(book::reserve);
         book.nodeIds().filter(this::isRegular).forEach(this::admit);
         peers.forEach(peer -> peer.isGuest = !isRegular(peer.nodeId));

@@ -40,8 +40,7 @@ final class MissingLeader {
     }
 
     private List<Integer> disconnected(final Membership membership) {
-        return IntStream.range(0, membership.memberCount())
-                .map(membership::memberAt)
+        return IntStream.of(membership.members())
                 .filter(memberId -> memberId != nodeId && membership.isVoter(memberId) && !isConnected.test(memberId))
                 .boxed()
                 .toList();

@@ -40,7 +40,7 @@ final class Newcomers {
                 addresses.highestId(),
                 IntStream.concat(
                                 IntStream.of(config.firstMembers()),
-                                IntStream.range(0, membership.memberCount()).map(membership::memberAt))
+                                IntStream.of(membership.members()))
                         .max()
                         .orElse(0));
         final int nodeId = wantedId != 0 ? wantedId : highestId + 1;

@@ -72,7 +72,7 @@ final class ZoneRule {
     }
 
     private IntStream members() {
-        return IntStream.range(0, raft.membership().memberCount()).map(raft.membership()::memberAt);
+        return IntStream.of(raft.membership().members());
     }
 
     /** Returns 0 for a node that has no zone, is not a member, or is not connected. */

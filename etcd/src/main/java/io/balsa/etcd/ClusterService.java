@@ -101,8 +101,7 @@ final class ClusterService {
 
     private List<ClusterMember> memberList() {
         final Membership membership = node.status().membership();
-        return IntStream.range(0, membership.memberCount())
-                .map(membership::memberAt)
+        return IntStream.of(membership.members())
                 .mapToObj(nodeId -> message(nodeId, membership.isLearner(nodeId)))
                 .toList();
     }

@@ -224,6 +224,11 @@ public final class Membership {
         return witnessMask;
     }
 
+    /** Returns the ids of all members, sorted, and so in the order of their slots. The array is a copy. */
+    public int[] members() {
+        return members.clone();
+    }
+
     /** Returns the ids of the voters, sorted. The array is a copy. */
     public int[] voters() {
         return voters.clone();

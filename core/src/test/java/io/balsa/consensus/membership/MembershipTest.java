@@ -15,6 +15,7 @@ class MembershipTest {
     @Test
     void shouldGiveEachMemberOneSlotWhenSetsOverlap() {
         assertThat(IntStream.range(0, joint.memberCount()).map(joint::memberAt)).containsExactly(5, 10, 20, 30);
+        assertThat(joint.members()).containsExactly(5, 10, 20, 30);
         assertThat(IntStream.of(5, 10, 20, 30).map(joint::slotOf)).containsExactly(0, 1, 2, 3);
         assertThat(joint.slotOf(7)).isNegative();
         assertThat(joint.incomingMask()).isEqualTo(0b0110);
