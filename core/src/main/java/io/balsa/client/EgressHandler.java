@@ -3,7 +3,7 @@ package io.balsa.client;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives the messages for clients that the consensus and apply stages have put on the {@link EgressRing}.
+ * Receives the messages for clients that the duty cycle has put on the {@link EgressRing}.
  *
  * <p>Threading: the gateway's thread. Ownership: buffers are borrowed until the method returns.
  */

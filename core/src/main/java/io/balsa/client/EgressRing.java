@@ -12,7 +12,7 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries answers from the consensus and apply stages to the gateway.
+ * Carries answers from the duty cycle to the gateway.
  *
  * <pre>
  *                     0              8               16          24          32

@@ -6,7 +6,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
-/** Allocates the rings between the gateway and the consensus and apply stages. */
+/** Allocates the rings between the gateway and the duty cycle. */
 final class Rings {
     /** A smaller ring could hold only very short commands. */
     static final int MIN_CAPACITY_BYTES = 4096;
