@@ -51,7 +51,19 @@ class ArchitectureTest {
     private static final Map<String, List<String>> ALLOWED = Map.ofEntries(
             entry("apply", List.of("client", "codec", "disk", "log", "snapshot", "statemachine")),
             entry("archive", List.of("codec", "disk", "log", "snapshot")),
-            entry("backup", List.of("apply", "archive", "client", "codec", "consensus", "disk", "log", "node", "snapshot", "statemachine")),
+            entry(
+                    "backup",
+                    List.of(
+                            "apply",
+                            "archive",
+                            "client",
+                            "codec",
+                            "consensus",
+                            "disk",
+                            "log",
+                            "node",
+                            "snapshot",
+                            "statemachine")),
             entry("client", List.of("codec", "link", "monitoring", "tls")),
             entry("codec", List.of("consensus")),
             entry("consensus", List.of()),
@@ -168,7 +180,12 @@ class ArchitectureTest {
     /** {@code node} builds its subpackages, and gives them all that they need. */
     @Test
     void shouldNotUseTheNodeInItsSubpackages() {
-        check(noClasses().that().resideInAPackage("io.balsa.node.*").should().dependOnClassesThat().resideInAPackage("io.balsa.node"));
+        check(noClasses()
+                .that()
+                .resideInAPackage("io.balsa.node.*")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("io.balsa.node"));
     }
 
     @Test

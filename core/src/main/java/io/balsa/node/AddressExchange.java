@@ -173,8 +173,7 @@ final class AddressExchange implements AnnouncementHandler {
             membership = raft.membership();
             peers.forEach(peer -> peer.toldChange = UNTOLD);
         }
-        IntStream.of(membership.learners())
-                .forEach(book::reserve);
+        IntStream.of(membership.learners()).forEach(book::reserve);
         book.nodeIds().filter(this::isRegular).forEach(this::admit);
         peers.forEach(peer -> peer.isGuest = !isRegular(peer.nodeId));
         final List<Member> before = known;

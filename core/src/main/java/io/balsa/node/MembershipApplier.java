@@ -26,7 +26,11 @@ final class MembershipApplier implements MembershipHandler {
     private final MembershipCodec codec = new MembershipCodec();
 
     MembershipApplier(
-            final int nodeId, final Raft raft, final NodeRecovery recovery, final AdminRequests adminRequests, final Zones zones) {
+            final int nodeId,
+            final Raft raft,
+            final NodeRecovery recovery,
+            final AdminRequests adminRequests,
+            final Zones zones) {
         this.nodeId = nodeId;
         this.raft = raft;
         this.recovery = recovery;

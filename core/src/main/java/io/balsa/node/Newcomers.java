@@ -38,9 +38,7 @@ final class Newcomers {
         final Membership membership = raft.membership();
         final int highestId = Math.max(
                 addresses.highestId(),
-                IntStream.concat(
-                                IntStream.of(config.firstMembers()),
-                                IntStream.of(membership.members()))
+                IntStream.concat(IntStream.of(config.firstMembers()), IntStream.of(membership.members()))
                         .max()
                         .orElse(0));
         final int nodeId = wantedId != 0 ? wantedId : highestId + 1;

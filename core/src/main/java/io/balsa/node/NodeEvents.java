@@ -7,13 +7,9 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.StorageException;
 import io.balsa.log.CutTail;
 import io.balsa.node.events.FlightEvents;
-import io.balsa.snapshot.SnapshotFile;
-import io.balsa.snapshot.SnapshotId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the events of a node to the log, and the most important ones also to the {@linkplain FlightEvents Flight Recorder}. They are rare and

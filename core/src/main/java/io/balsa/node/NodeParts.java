@@ -7,7 +7,6 @@ import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
 import io.balsa.client.IngressRing;
 import io.balsa.client.StatusSource;
-import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.codec.sbe.client.StatusReplyEncoder;
 import io.balsa.codec.sbe.client.SyncMode;
 import io.balsa.consensus.Raft;
@@ -15,7 +14,6 @@ import io.balsa.disk.Disk;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.LogStore;
 import io.balsa.log.LogSyncAgent;
-import io.balsa.log.LogUsage;
 import io.balsa.log.SegmentAgent;
 import io.balsa.log.SyncPolicy;
 import io.balsa.monitoring.Metric;
@@ -316,15 +314,7 @@ final class NodeParts implements AutoCloseable {
     private Transport transport(final Environment environment) {
         final LogStore log = recovery.log();
         final PeerDispatcher dispatcher = new PeerDispatcher(
-                raft,
-                peerOrigins,
-                log,
-                snapshots.messages(),
-                reports,
-                states,
-                addresses,
-                GROUP_ID,
-                networkCounters);
+                raft, peerOrigins, log, snapshots.messages(), reports, states, addresses, GROUP_ID, networkCounters);
         final NodeIdentity identity = new NodeIdentity(
                 config.clusterId(), config.nodeId(), recovery.identity().incarnation());
         return peerOrigins.guard(
@@ -344,7 +334,8 @@ final class NodeParts implements AutoCloseable {
                 config.nodeId(), raft, recovery.log(), transport, reads, changes, egress, apply, clock);
     }
 
-    private ClientTraffic traffic(final IngressRing ingress, final ClientRequests requests, final ChangeRequests changes) {
+    private ClientTraffic traffic(
+            final IngressRing ingress, final ClientRequests requests, final ChangeRequests changes) {
         final int batch = config.getInt(NodeSetting.INGRESS_BATCH);
         return new ClientTraffic(clientPort, ingress, requests, changes, adminRequests, raft, stageTimes, batch);
     }

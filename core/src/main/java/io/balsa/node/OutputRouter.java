@@ -1,20 +1,12 @@
 package io.balsa.node;
 
 import io.balsa.apply.ApplyAgent;
-import io.balsa.codec.EntryFrame;
-import io.balsa.codec.EntryType;
-import io.balsa.codec.TermStart;
 import io.balsa.consensus.RaftOutput;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.Taken;
-import io.balsa.log.HardStateFile;
-import io.balsa.log.LogOrigin;
-import io.balsa.log.LogStore;
-import io.balsa.log.LogSyncAgent;
 import io.balsa.network.PeerPublisher;
 import io.balsa.network.Transport;
 import io.balsa.node.snapshot.SnapshotWork;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Executes the outputs of the core. It passes each output to the responsible part and makes no decisions. The superclass sends the messages.

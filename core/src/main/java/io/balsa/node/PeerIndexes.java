@@ -1,18 +1,12 @@
 package io.balsa.node;
 
-import io.balsa.consensus.Raft;
 import io.balsa.log.PeerIndexFile;
-import io.balsa.log.SyncPolicy;
-import io.balsa.network.IndexReportHandler;
-import io.balsa.network.PeerOrigins;
-import io.balsa.network.PeerPublisher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.agrona.concurrent.Agent;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores how much of the log the other members have had, also across restarts.

@@ -2,7 +2,6 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.apply.SnapshotAgent;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
@@ -112,8 +111,7 @@ class LogCompactionTest {
     /** The leader has no connection to offer its snapshot, so a newer one would not help. */
     @Test
     void shouldTakeNoAdditionalSnapshotsForAnAbsentMember() {
-        try (LocalCluster cluster =
-                        new LocalCluster(directory, 3, ThreadingMode.INVOKER, LogCompactionTest::settings);
+        try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.INVOKER, LogCompactionTest::settings);
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
             Spin.until(() -> cluster.doWork() >= 0 && client.step(100, 64) >= 0 && client.endedCount() == 100);
             cluster.stop(cluster.leaderId() % 3 + 1);
@@ -128,8 +126,7 @@ class LogCompactionTest {
     /** The snapshot is loaded from the file that was opened before the log was deleted. */
     @Test
     void shouldLoadASnapshotWhoseFileWasDeleted() throws IOException {
-        try (LocalCluster cluster =
-                        new LocalCluster(directory, 3, ThreadingMode.INVOKER, LogCompactionTest::settings);
+        try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.INVOKER, LogCompactionTest::settings);
                 NumberClient client = new NumberClient(cluster.clientAddresses())) {
             Spin.until(() -> cluster.doWork() >= 0 && client.step(100, 64) >= 0 && client.endedCount() == 100);
             final int awayId = cluster.leaderId() % 3 + 1;

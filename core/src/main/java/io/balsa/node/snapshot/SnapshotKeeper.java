@@ -4,7 +4,6 @@ import io.balsa.apply.AppliedSnapshot;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.SnapshotAgent;
 import io.balsa.apply.SnapshotResult;
-import io.balsa.codec.EntryFrame;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.Progress;

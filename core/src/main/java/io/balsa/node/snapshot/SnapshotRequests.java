@@ -51,7 +51,8 @@ public final class SnapshotRequests {
      * @param credentials the proof that the client may request this
      * @return false if too many requests are waiting
      */
-    public boolean offer(final long readId, final long connectionId, final long correlationId, final byte[] credentials) {
+    public boolean offer(
+            final long readId, final long connectionId, final long correlationId, final byte[] credentials) {
         return pending.offer(readId, connectionId, correlationId, new UnsafeBuffer(credentials), 0, credentials.length);
     }
 

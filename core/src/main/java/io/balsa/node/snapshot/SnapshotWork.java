@@ -57,23 +57,22 @@ public final class SnapshotWork {
         final SnapshotRing out = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
         writer = new SnapshotAgent(store, wakeConsensus);
         transfer = new SnapshotTransfer(policy, nodeIds, clock, store, in, out, wakeConsensus);
-        final PacedSnapshotAgent paced =
-                new PacedSnapshotAgent(writer, clock, policy.writeBytesPerSecond());
+        final PacedSnapshotAgent paced = new PacedSnapshotAgent(writer, clock, policy.writeBytesPerSecond());
         idleStrategy = new ParkingIdle(() -> transfer.isUnderWay() || paced.isWaiting());
         exchange = new SnapshotExchange(raft, store, in, out, idleStrategy::wake);
         final SnapshotLoader loader = new SnapshotLoader(apply, wakeConsensus);
         final OldSnapshots older = new OldSnapshots(policy.nodeId(), store, idleStrategy::wake);
         final LongSupplier stateIndex = () -> Math.max(log.baseIndex(), apply.appliedIndex());
         origin.beforeOtherLog(() -> store.discardAfter(stateIndex.getAsLong()));
-        final SnapshotSpace space = new SnapshotSpace(
-                store, writer, clock, policy.segmentBytes(), log::bytesUntil, stateIndex);
+        final SnapshotSpace space =
+                new SnapshotSpace(store, writer, clock, policy.segmentBytes(), log::bytesUntil, stateIndex);
         if (policy.everyEntries() > 0) {
             log.limitNewFiles(space::newFileBytes);
         }
         keeper = new SnapshotKeeper(
                 policy, raft, log, origin, store, apply, writer, loader, older, space, idleStrategy::wake);
-        final SnapshotReads reads = new SnapshotReads(
-                store, clock, egress, policy.maxResponseBytes(), idleStrategy::wake, wakeConsensus);
+        final SnapshotReads reads =
+                new SnapshotReads(store, clock, egress, policy.maxResponseBytes(), idleStrategy::wake, wakeConsensus);
         requests = new SnapshotRequests(apply, keeper, reads, egress);
         agent = new CompositeAgent(transfer, loader, older, space, paced, reads);
     }

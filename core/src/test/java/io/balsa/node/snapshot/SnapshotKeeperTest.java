@@ -40,7 +40,8 @@ class SnapshotKeeperTest {
     private final DataDirectory directory = DataDirectory.open(
             disk, PATH, 7, 1, 1, new LogConfig(SEGMENT_BYTES, LogConfig.MIN_BUFFER_BYTES), MEMBERS.voters());
     private final SegmentedLog log = directory.openLog();
-    private final SnapshotStore store = SnapshotStore.open(disk, PATH, directory.identity(), SnapshotConfig.defaults(), 0);
+    private final SnapshotStore store =
+            SnapshotStore.open(disk, PATH, directory.identity(), SnapshotConfig.defaults(), 0);
     private final SnapshotAgent writer = new SnapshotAgent(store, () -> {});
     private final ApplyAgent apply = new ApplyAgent(
             log.newCursor(),
@@ -95,6 +96,7 @@ class SnapshotKeeperTest {
 
     private SnapshotKeeper newKeeper() {
         log.append(1, 1, EntryType.NO_OP, new UnsafeBuffer(0, 0), 0, 0);
+        log.force();
         apply.onCommit(1);
         apply.doWork();
         final TermTable terms = new TermTable(0, 0);

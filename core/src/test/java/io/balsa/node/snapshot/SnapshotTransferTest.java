@@ -10,7 +10,6 @@ import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotId;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;
-import io.balsa.testing.SmallNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -69,7 +68,8 @@ class SnapshotTransferTest {
                     new StorageIdentity(7, id, id),
                     new SnapshotConfig(CHUNK, 2, 1 << 20),
                     SnapshotStore.NO_LOG);
-            final SnapshotPolicy policy = new SnapshotPolicy(id, 0, 0, 0, 0, 0, 0, prefersFollowers, ELECTION_TIMEOUT_NS, 0);
+            final SnapshotPolicy policy =
+                    new SnapshotPolicy(id, 0, 0, 0, 0, 0, 0, prefersFollowers, ELECTION_TIMEOUT_NS, 0);
             final int[] nodeIds = IntStream.rangeClosed(1, 3 + unstartedCount).toArray();
             transfer = new SnapshotTransfer(policy, () -> nodeIds, () -> nowNs, store, in, out, () -> {});
         }
