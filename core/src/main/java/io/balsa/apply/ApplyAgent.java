@@ -1,11 +1,8 @@
 package io.balsa.apply;
 
 import io.balsa.client.EgressRing;
-import io.balsa.client.ResponseStatus;
 import io.balsa.codec.CommandFrame;
 import io.balsa.codec.EntryType;
-import io.balsa.codec.sbe.entry.CommandEntryDecoder;
-import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.log.LogCursor;
 import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
@@ -45,29 +42,22 @@ public final class ApplyAgent implements Agent {
     private final SessionTable sessions;
     private final MembershipHandler memberships;
     private final WorkLimit limit;
-    private final int maxResponseLength;
-    private final int maxSendLength;
 
-    private final ResponseBuffer response;
     private final PendingReply reply;
-    private final EntryCommand command;
     private final MachineCalls calls;
     private final StateHashes hashes;
     private final QueryRunner queries;
     private final CommandVersion version;
     private final ReplicatedClock clock;
+    private final CommandEntries commandEntries;
     private final SessionEntries sessionEntries;
     private final SessionUsers users;
     private final SessionCalls sessionCalls;
     private final SessionEvents events;
     private final EventSender eventSender;
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final CommandEntryDecoder commandEntry = new CommandEntryDecoder();
 
     private final AtomicLong commitIndex = new AtomicLong();
     private final AtomicLong appliedIndex = new AtomicLong();
-    private final AtomicLong commandCount = new AtomicLong();
-    private volatile boolean responding;
     private volatile boolean awaitingRestore;
     private boolean placed;
     /** Whether timers of the current entry still have to expire. */
@@ -109,11 +99,9 @@ public final class ApplyAgent implements Agent {
         this.sessions = sessions;
         this.memberships = memberships;
         limit = new WorkLimit(batchLimit);
-        this.maxResponseLength = maxResponseLength;
-        maxSendLength = egress.maxResponseBytes();
-        response = new ResponseBuffer(maxResponseLength);
+        final ResponseBuffer response = new ResponseBuffer(maxResponseLength);
         reply = new PendingReply(egress, response.bytes(), gatewayId);
-        command = new EntryCommand(sessions);
+        commandEntries = new CommandEntries(sessions, calls, version, clock, response, reply, maxResponseLength);
         users = new SessionUsers(stateMachine.usersSince(), version, sessions);
         sessionEntries = new SessionEntries(sessions, users, reply, gatewayId);
         eventSender = new EventSender(
@@ -144,7 +132,7 @@ public final class ApplyAgent implements Agent {
      * Enables or disables replies to commands and sessions. They are enabled if the node is the leader or has clients that wait for them.
      */
     public void respond(final boolean on) {
-        responding = on;
+        reply.respond(on);
     }
 
     /**
@@ -307,7 +295,7 @@ public final class ApplyAgent implements Agent {
 
     /** Returns the number of commands applied since the start, without duplicates. */
     public long commandCount() {
-        return commandCount.getAcquire();
+        return commandEntries.count();
     }
 
     /** Returns the number of queries executed since the start, without rejected ones. */
@@ -415,9 +403,9 @@ public final class ApplyAgent implements Agent {
                 throw new IllegalStateException("entry out of order: appliedIndex=" + appliedIndex.getPlain());
             }
             switch (cursor.type()) {
-                case EntryType.COMMAND -> applyCommand();
-                case EntryType.SESSION_OPEN -> sessionEntries.open(cursor, responding);
-                case EntryType.SESSION_CLOSE -> sessionEntries.close(cursor, responding);
+                case EntryType.COMMAND -> hasChanged |= commandEntries.apply(cursor);
+                case EntryType.SESSION_OPEN -> sessionEntries.open(cursor);
+                case EntryType.SESSION_CLOSE -> sessionEntries.close(cursor);
                 case EntryType.MEMBERSHIP ->
                     memberships.onMembershipEntry(
                             cursor.index(), cursor.buffer(), cursor.payloadOffset(), cursor.payloadLength());
@@ -441,60 +429,6 @@ public final class ApplyAgent implements Agent {
             appliedIndex.setRelease(cursor.index());
         } catch (final Throwable e) {
             throw failed(FailedEntry.text(cursor), FailedEntry.advice(e), e);
-        }
-    }
-
-    private void applyCommand() {
-        final DirectBuffer buffer = cursor.buffer();
-        final int offset = cursor.payloadOffset();
-        PayloadLength.check(cursor, CommandEntryDecoder.BLOCK_LENGTH);
-        commandEntry.wrapAndApplyHeader(buffer, offset, header);
-        final long sessionId = commandEntry.sessionId();
-        final long sequence = commandEntry.sequence();
-
-        switch (sessions.admit(sessionId, sequence, commandEntry.ackedSequence())) {
-            case APPLY -> {
-                final int headLength = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-                final ResponseStatus status =
-                        applyOnce(sessionId, buffer, offset + headLength, cursor.payloadLength() - headLength);
-                replyToCommand(sessionId, sequence, status, response.sendLength());
-            }
-            case DUPLICATE -> {
-                if (responding) {
-                    final int length = sessions.repeatReply(response.room(sessions.repeatLength()));
-                    replyToCommand(sessionId, sequence, sessions.repeatStatus(), length);
-                }
-            }
-            case SESSION_UNKNOWN -> replyToCommand(sessionId, sequence, ResponseStatus.SESSION_UNKNOWN, 0);
-            case REPLY_EVICTED -> replyToCommand(sessionId, sequence, ResponseStatus.REPLY_EVICTED, 0);
-            case WINDOW_EXCEEDED -> replyToCommand(sessionId, sequence, ResponseStatus.WINDOW_EXCEEDED, 0);
-        }
-    }
-
-    private ResponseStatus applyOnce(
-            final long sessionId, final DirectBuffer buffer, final int offset, final int length) {
-        command.wrap(
-                cursor.index(), cursor.term(), sessionId, version.inForce(), clock.timeMs(), buffer, offset, length);
-        final int limit = sessions.maxResponseBytes();
-        response.open(limit == 0 ? maxResponseLength : limit);
-        final ResponseStatus status = calls.apply(command, response);
-        command.revoke();
-        hasChanged = true;
-        response.seal();
-        sessions.complete(status, response.bytes(), 0, response.sendLength());
-        commandCount.setRelease(commandCount.getPlain() + 1);
-        return status;
-    }
-
-    /**
-     * Sends the reply to a command. The log may allow longer responses than the ring of this node. Such a response is stored but not sent.
-     */
-    private void replyToCommand(
-            final long sessionId, final long sequence, final ResponseStatus status, final int length) {
-        if (responding && length > maxSendLength) {
-            reply.command(sessionId, sequence, ResponseStatus.RESPONSE_TOO_LARGE, 0);
-        } else if (responding) {
-            reply.command(sessionId, sequence, status, length);
         }
     }
 

@@ -23,7 +23,9 @@ final class PendingReply {
     private final EgressRing egress;
     private final DirectBuffer bytes;
     private final long gatewayId;
+    private final int maxLength;
 
+    private volatile boolean responding;
     private Kind kind = Kind.NONE;
     private ResponseStatus status = ResponseStatus.OK;
     private int length;
@@ -37,15 +39,33 @@ final class PendingReply {
         this.egress = egress;
         this.bytes = bytes;
         this.gatewayId = gatewayId;
+        maxLength = egress.maxResponseBytes();
     }
 
-    /** Sends the reply of a command, or stores it if the ring is full. */
+    /** See {@link ApplyAgent#respond}. */
+    void respond(final boolean on) {
+        responding = on;
+    }
+
+    /** Returns whether this node answers the entries that it applies. */
+    boolean isResponding() {
+        return responding;
+    }
+
+    /**
+     * Sends the reply of a command if this node {@link #isResponding responds}, or stores it if the ring is full. The log may allow longer
+     * responses than the ring of this node. The client then gets only that information.
+     */
     void command(final long session, final long commandSequence, final ResponseStatus result, final int replyLength) {
+        if (!responding) {
+            return;
+        }
+        final boolean fits = replyLength <= maxLength;
         kind = Kind.COMMAND;
         sessionId = session;
         sequence = commandSequence;
-        status = result;
-        length = replyLength;
+        status = fits ? result : ResponseStatus.RESPONSE_TOO_LARGE;
+        length = fits ? replyLength : 0;
         flush();
     }
 

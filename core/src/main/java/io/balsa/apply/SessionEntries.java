@@ -37,7 +37,7 @@ final class SessionEntries {
         }
     }
 
-    void open(final LogCursor cursor, final boolean isResponding) {
+    void open(final LogCursor cursor) {
         PayloadLength.check(cursor, SessionOpenPayload.MIN_LENGTH - MessageHeaderDecoder.ENCODED_LENGTH);
         openEntry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), header);
         final long sessionId = cursor.index();
@@ -47,16 +47,16 @@ final class SessionEntries {
             sessions.own(sessionId, SessionOpenPayload.owner(header, cursor.payloadLength()));
         }
         sessions.limitResponses(SessionOpenPayload.maxResponseBytes(header, openEntry));
-        if (isResponding && openEntry.gatewayId() == gatewayId) {
+        if (reply.isResponding() && openEntry.gatewayId() == gatewayId) {
             reply.sessionOpened(openEntry.connectionId(), openEntry.correlationId(), sessionId, window);
         }
     }
 
-    void close(final LogCursor cursor, final boolean isResponding) {
+    void close(final LogCursor cursor) {
         PayloadLength.check(cursor, SessionCloseEntryDecoder.BLOCK_LENGTH);
         closeEntry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), header);
         final boolean known = sessions.close(closeEntry.sessionId());
-        if (isResponding && closeEntry.gatewayId() == gatewayId) {
+        if (reply.isResponding() && closeEntry.gatewayId() == gatewayId) {
             final ResponseStatus status = known ? ResponseStatus.OK : ResponseStatus.SESSION_UNKNOWN;
             reply.request(closeEntry.connectionId(), closeEntry.correlationId(), status, 0);
         }

@@ -1,0 +1,99 @@
+package io.balsa.apply;
+
+import io.balsa.client.ResponseStatus;
+import io.balsa.codec.sbe.entry.CommandEntryDecoder;
+import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
+import io.balsa.log.LogCursor;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.DirectBuffer;
+
+/**
+ * Applies the entries that contain commands, each command exactly once, and answers the clients.
+ *
+ * <p>Threading: the apply thread. Any thread may call {@link #count}.
+ */
+final class CommandEntries {
+    private final SessionTable sessions;
+    private final MachineCalls calls;
+    private final CommandVersion version;
+    private final ReplicatedClock clock;
+    private final ResponseBuffer response;
+    private final PendingReply reply;
+    private final int maxResponseLength;
+    private final EntryCommand command;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final CommandEntryDecoder commandEntry = new CommandEntryDecoder();
+    private final AtomicLong count = new AtomicLong();
+
+    /** @param maxResponseLength maximum length of a response in bytes, while the log has no limit */
+    CommandEntries(
+            final SessionTable sessions,
+            final MachineCalls calls,
+            final CommandVersion version,
+            final ReplicatedClock clock,
+            final ResponseBuffer response,
+            final PendingReply reply,
+            final int maxResponseLength) {
+        this.sessions = sessions;
+        this.calls = calls;
+        this.version = version;
+        this.clock = clock;
+        this.response = response;
+        this.reply = reply;
+        this.maxResponseLength = maxResponseLength;
+        command = new EntryCommand(sessions);
+    }
+
+    /** Returns the number of commands applied since the start, without duplicates. */
+    long count() {
+        return count.getAcquire();
+    }
+
+    /** Applies the command at the cursor, unless it is repeated or rejected. Returns whether the state machine was called. */
+    boolean apply(final LogCursor cursor) {
+        final DirectBuffer buffer = cursor.buffer();
+        final int offset = cursor.payloadOffset();
+        PayloadLength.check(cursor, CommandEntryDecoder.BLOCK_LENGTH);
+        commandEntry.wrapAndApplyHeader(buffer, offset, header);
+        final long sessionId = commandEntry.sessionId();
+        final long sequence = commandEntry.sequence();
+
+        switch (sessions.admit(sessionId, sequence, commandEntry.ackedSequence())) {
+            case APPLY -> {
+                final int headLength = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
+                final ResponseStatus status =
+                        applyOnce(cursor, sessionId, buffer, offset + headLength, cursor.payloadLength() - headLength);
+                reply.command(sessionId, sequence, status, response.sendLength());
+                return true;
+            }
+            case DUPLICATE -> {
+                if (reply.isResponding()) {
+                    final int length = sessions.repeatReply(response.room(sessions.repeatLength()));
+                    reply.command(sessionId, sequence, sessions.repeatStatus(), length);
+                }
+            }
+            case SESSION_UNKNOWN -> reply.command(sessionId, sequence, ResponseStatus.SESSION_UNKNOWN, 0);
+            case REPLY_EVICTED -> reply.command(sessionId, sequence, ResponseStatus.REPLY_EVICTED, 0);
+            case WINDOW_EXCEEDED -> reply.command(sessionId, sequence, ResponseStatus.WINDOW_EXCEEDED, 0);
+        }
+        return false;
+    }
+
+    private ResponseStatus applyOnce(
+            final LogCursor cursor,
+            final long sessionId,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length) {
+        command.wrap(
+                cursor.index(), cursor.term(), sessionId, version.inForce(), clock.timeMs(), buffer, offset, length);
+        final int limit = sessions.maxResponseBytes();
+        response.open(limit == 0 ? maxResponseLength : limit);
+        final ResponseStatus status = calls.apply(command, response);
+        command.revoke();
+        response.seal();
+        sessions.complete(status, response.bytes(), 0, response.sendLength());
+        count.setRelease(count.getPlain() + 1);
+        return status;
+    }
+}
