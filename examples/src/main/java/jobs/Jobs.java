@@ -23,7 +23,7 @@ public final class Jobs implements TypedStateMachine<Jobs.Command, Jobs.State, L
     /** Removes a job, because it is done or no longer wanted. */
     public record Remove(long id) implements Command {}
 
-    /** The state of a job. As a query, it asks for all such jobs. */
+    /** The state of a job. As a query, it returns all jobs in this state. */
     public enum State {
         WAITING,
         DUE

@@ -1,5 +1,5 @@
 /**
- * Balsa is a Raft library whose commit path allocates no memory.
+ * Balsa is a Raft library. Without TLS, it allocates no heap memory per command.
  *
  * <p>A write goes through the packages in these steps:
  *

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false)
 final class AaCommand implements Callable<Integer> {
-    /** At least 120, so that two windows of ten minutes fit in with three benchmarks. */
+    /** Number of blocks in a recording. With three benchmarks, 120 blocks are enough for two comparisons of ten minutes. */
     private static final int RECORDED_BLOCKS = 140;
 
     private static final int REPLAYED = 100;

@@ -18,7 +18,7 @@ final class ComparisonOutcome {
 
     private ComparisonOutcome() {}
 
-    /** Adds to the history. */
+    /** Adds results to the history. */
     @FunctionalInterface
     interface Memory {
         /** Returns the file. */
@@ -38,7 +38,7 @@ final class ComparisonOutcome {
         return worse(tell(found.directory()), remembered);
     }
 
-    /** Adds to the history, redraws the history page, and returns the exit code. A failure here must not hide a verdict. */
+    /** Adds the results to the history, redraws the history page, and returns the exit code. A failure here must not hide a verdict. */
     static int remember(final Path home, final int told, final Memory history) {
         try {
             System.out.println("history: " + absolute(history.add()));

@@ -70,7 +70,7 @@ final class GateCommand implements Callable<Integer> {
         return ComparisonOutcome.worse(counters, ComparisonOutcome.worse(allocation, time));
     }
 
-    /** A failed comparison must not hide the results of the first two steps. */
+    /** Runs step 3, which compares times. A failed comparison must not hide the results of the first two steps. */
     private int time(final Path home, final BenchSettings settings) throws InterruptedException {
         try {
             return AbCommand.compare(home, settings, options.comparisons(home), base, ArmBuilder.HERE, false, resumes);
@@ -81,8 +81,8 @@ final class GateCommand implements Callable<Integer> {
     }
 
     /**
-     * Counts what a request costs. The replay belongs to the library's tests and is not part of this suite, so it runs as a separate
-     * program.
+     * Counts the costs of a request. The code for this belongs to the library's tests and is not part of this suite, so it runs as a
+     * separate program.
      *
      * @return the exit code
      */

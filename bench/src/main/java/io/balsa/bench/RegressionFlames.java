@@ -67,7 +67,9 @@ final class RegressionFlames {
         return allocatesMore ? List.of(ProfileEvent.ALLOC) : List.of();
     }
 
-    /** The key of a verdict on a percentile ends with a space and the percentile's name. */
+    /**
+     * Returns whether a verdict belongs to a benchmark. The key of a verdict on a percentile ends with a space and the percentile's name.
+     */
     private static boolean isOf(final String verdictKey, final String key) {
         return verdictKey.equals(key) || verdictKey.startsWith(key + " ");
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 /** Prints the effective settings before a run, defaults included: those of the run and those of the nodes. */
 final class SettingsText {
     private static final String INDENT = "    ";
-    /** Only comparisons use these. */
+    /** Settings that only comparisons use. */
     private static final Set<String> OTHERS = Set.of("compare", "baseline");
 
     private SettingsText() {}

@@ -35,7 +35,7 @@ public final class AdministratorCheck {
     /**
      * Returns why a client may not administer the cluster, or null if it may. Call this only if the check {@link #isPossible}.
      *
-     * @param credentials what the client has sent to prove who it is
+     * @param credentials the credentials that the client has sent
      */
     public @Nullable String whyNot(final long connectionId, final byte[] credentials) {
         try {

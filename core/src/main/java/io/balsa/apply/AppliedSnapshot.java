@@ -35,7 +35,7 @@ public final class AppliedSnapshot implements AutoCloseable {
         return head;
     }
 
-    /** Writes the next bytes, a limited number. Returns whether more bytes follow. */
+    /** Writes the next part of the snapshot. Returns whether more bytes follow. */
     boolean write(final SnapshotSink sink) throws IOException {
         if (clock != null) {
             clock = clock.write(sink) ? clock : null;

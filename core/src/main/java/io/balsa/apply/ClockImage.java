@@ -20,8 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +----------------+----------------+
  * </pre>
  *
- * <p>All fields are little endian. Without a clock, the number of sessions is at the start, which is never negative. So an older release
- * rejects a snapshot with a clock.
+ * <p>All fields are little endian. This part starts with a negative number, where older releases expect the number of sessions. So they
+ * reject a snapshot with a clock.
  *
  * <p>Threading: created by the apply thread, then used by one other thread.
  */
@@ -42,7 +42,7 @@ final class ClockImage {
         this.timers = timers;
     }
 
-    /** Writes the next part. Returns whether more follows. */
+    /** Writes the next part. Returns whether more parts follow. */
     boolean write(final SnapshotSink sink) throws IOException {
         if (written < 0) {
             buffer.putInt(0, MARK, ORDER);

@@ -23,8 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *     +----------------+-----------+
  * </pre>
  *
- * <p>All fields are little endian. Without events, the number of sessions is at the start, which is never negative. So an older release
- * rejects a snapshot with events.
+ * <p>All fields are little endian. This part starts with a negative number, where older releases expect the number of sessions. So they
+ * reject a snapshot with events.
  *
  * <p>Threading: stateless.
  */

@@ -8,8 +8,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends events to the clients of this node. A client asks for the events after a number, and gets one answer as soon as there are any. It then
- * asks again. So a slow client costs only the events that its session keeps anyway, and no other client waits for it.
+ * Sends events to the clients of this node. A client asks for the events after a number, and gets one answer as soon as there are any. It
+ * then asks again. So a slow client needs no additional memory, and no other client waits for it.
  *
  * <p>Each session has at most one open request, the newest one. It is not part of the replicated state.
  *
@@ -39,7 +39,7 @@ final class EventSender {
         events.listen(this::onChanged);
     }
 
-    /** A client wants the events after a number. Only its newest connection counts, which is the one with the highest id. */
+    /** A client wants the events after a number. Only the request of its newest connection is kept. That connection has the highest id. */
     void ask(final long connectionId, final long correlationId, final long sessionId, final long afterNumber) {
         Request request = requestBySession.get(sessionId);
         if (request == null) {

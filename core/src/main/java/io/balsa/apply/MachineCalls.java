@@ -99,7 +99,7 @@ final class MachineCalls {
     /**
      * Reports that a session is open, or that it has ended. An exception of the state machine does not change this.
      *
-     * @param end null if the session is open
+     * @param end why the session has ended; null if the session is open
      */
     void session(final SessionStateMachine machine, final long sessionId, final @Nullable SessionEnd end) {
         isApplying = true;

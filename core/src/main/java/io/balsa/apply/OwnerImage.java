@@ -23,7 +23,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +----------------+--------+----------------+
  * </pre>
  *
- * <p>All fields are little endian. The number of sessions is never negative, so an older release rejects a snapshot with owners.
+ * <p>All fields are little endian. This part starts with a negative number, where older releases expect the number of sessions. So they
+ * reject a snapshot with owners.
  *
  * <p>Threading: stateless.
  */

@@ -272,8 +272,8 @@ public final class ReadQueue {
     /**
      * Removes the current query, which {@link #next} has selected.
      *
-     * <p>This also releases the padding before the query. The padding must stay until now, because the producer may still need the padding
-     * mark to find the query before it has an outcome.
+     * <p>This also releases the padding before the query. The padding cannot be released earlier. The producer may still read the padding
+     * mark to find the query and write its outcome.
      */
     public void remove() {
         head.setRelease(currentPosition + ReadRecord.alignedLength(length()));

@@ -85,7 +85,7 @@ final class ReplicatedClock implements Timers {
     long stateHash() {
         long sum = timeMs;
         for (int place = 0; place < timers.size(); place++) {
-            // A sum, because the order of the heap depends on the past.
+            // Use a sum, because the order in the heap can differ between replicas.
             sum += StateHash.mix(timers.idAt(place), timers.expiryAt(place));
         }
         return sum;

@@ -182,18 +182,18 @@ public final class SessionTable {
         evictOldestBeyondLimits();
     }
 
-    /** Returns the stored status of the last command, which must be a duplicate. */
+    /** Returns the status of the stored reply. Call this only after {@link #admit} has returned {@link Admission#DUPLICATE}. */
     public ResponseStatus repeatStatus() {
         return ResponseStatus.of(replies.status(duplicate()));
     }
 
-    /** Returns the length of the stored reply of the last command in bytes. The command must be a duplicate. */
+    /** Returns the length of the stored reply in bytes. Call this only after {@link #admit} has returned {@link Admission#DUPLICATE}. */
     public int repeatLength() {
         return replies.length(duplicate());
     }
 
     /**
-     * Copies the stored reply of the last command, which must be a duplicate.
+     * Copies the stored reply. Call this only after {@link #admit} has returned {@link Admission#DUPLICATE}.
      *
      * @param target buffer with space for {@link #repeatLength} bytes from offset 0
      * @return length of the reply in bytes

@@ -13,7 +13,7 @@ import java.util.Arrays;
 public final class StateHashes {
     /** Result if there is no hash. */
     public static final long NONE = 0;
-    /** A node that applies a million entries per second keeps the hashes of the last half second. */
+    /** Number of hashes to keep. At a million entries per second, these cover the last half second. */
     private static final int KEPT = 64;
 
     private final MachineCalls calls;

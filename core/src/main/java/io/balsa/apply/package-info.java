@@ -36,7 +36,7 @@
  * </ul>
  *
  * <p>All replicas must make the same decisions, otherwise some would apply a command that others reject. So each decision depends only on
- * the log. The limits are in the entry that opens a session, "recently used" means the position in the log, and no clock is used.
+ * the log. The limits are in the entry that opens a session. "Recently used" refers to the position in the log, not to a clock.
  *
  * <p>Responses are part of the replicated state, and so is their maximum length. This limit is in the log with the other ones. If the
  * buffers of a node are smaller than a response, the node stores the response but answers {@code RESPONSE_TOO_LARGE}.
@@ -86,9 +86,9 @@
  *
  * <h2>Sessions</h2>
  *
- * <p>A {@link io.balsa.statemachine.SessionStateMachine} learns which sessions open and end. A session ends because its client closes it, or
- * because it is evicted. Both depend only on the log, so the state machine may change its state. If it is a {@code TimedStateMachine}, too, the
- * leader also sets the clock before these entries.
+ * <p>A {@link io.balsa.statemachine.SessionStateMachine} learns which sessions open and end. A session ends because its client closes it,
+ * or because it is evicted. Both events depend only on the log, so the state machine may change its state when it is notified. If it is a
+ * {@code TimedStateMachine}, too, the leader also sets the clock before these entries.
  *
  * <h2>Events</h2>
  *
@@ -105,11 +105,11 @@
  *     |======================================>|
  * }</pre>
  *
- * <p>The log contains no acknowledgements. Each session keeps its newest events up to a limit, which follows from the limits in the log. So all
- * replicas delete the same events. The request waits like a query before it reaches the state, so a new leader knows the session and all events
- * that the client has seen.
+ * <p>The log contains no acknowledgements. Each session keeps its newest events up to a limit, which follows from the limits in the log. So
+ * all replicas delete the same events. A request for events waits like a linearizable query. So a new leader knows the session and all
+ * events that the client has seen.
  *
- * <p>Snapshots contain the events before the sessions. Without events, they are the same as before.
+ * <p>Snapshots contain the events before the sessions. A snapshot without events has the format of the first release.
  *
  * <h2>Linearizable reads (section 6.4)</h2>
  *

@@ -12,15 +12,18 @@ import java.nio.file.Path;
  */
 public record ArchiveConfig(Path directory, int nodeId, long maxBytes, long unnoticedMs) {
     private static final long MOST_FILE_BYTES = 64 << 20;
-    /** The archive has about this many bases. It shrinks by the part between two of them at a time. */
+    /**
+     * Approximate number of snapshots in a full archive. To free space, the node deletes the oldest snapshot and the entries up to the next
+     * one.
+     */
     private static final int BASES = 8;
 
-    /** Returns the length of the entries after which another snapshot is copied, in bytes. */
+    /** Returns how many bytes of entries are archived between two snapshots. */
     long bytesPerBase() {
         return maxBytes / BASES;
     }
 
-    /** Returns the length at which a file with entries is complete, in bytes. */
+    /** Returns the target length of a file with entries, in bytes. */
     long fileBytes() {
         return Math.min(MOST_FILE_BYTES, bytesPerBase() / 2);
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locked folder of a node in the archive. It knows the files by their heads, and ignores those with a damaged head.
+ * The locked folder of a node in the archive. This class reads the head of each file, and ignores files with a damaged head.
  *
  * <p>Threading: one owner; blocks for the disk.
  */
@@ -31,8 +31,8 @@ final class ArchiveFolder implements AutoCloseable {
     private final NavigableMap<Path, SnapshotFile> snapshots = new TreeMap<>();
 
     /**
-     * Opens the folder, and creates it if necessary. The directory above it is never created. If it is missing because a disk is not mounted,
-     * the archive would fill another disk, perhaps that of the log.
+     * Opens the folder, and creates it if necessary. The directory above it is never created. It may be missing because a disk is not
+     * mounted. The archive would then fill another disk, perhaps the disk of the log.
      */
     ArchiveFolder(final Disk disk, final ArchiveConfig config) throws IOException {
         if (!disk.isDirectory(config.directory())) {
@@ -118,7 +118,7 @@ final class ArchiveFolder implements AutoCloseable {
         return newest == null ? 0 : newest.getValue().head().index();
     }
 
-    /** Returns the file at the end of the newest span, or null if no file continues the newest base. */
+    /** Returns the last file with entries after the newest snapshot, or null if there is none. */
     @Nullable
     EntryFile lastFile() {
         EntryFile last = null;
@@ -172,7 +172,7 @@ final class ArchiveFolder implements AutoCloseable {
     void add(final SnapshotFile snapshot, final LongConsumer progress) throws IOException {
         final long freeBytes = disk.freeBytes(path).getAsLong();
         if (freeBytes < snapshot.length()) {
-            // An attempt would take the space for entries, and for the archives of other nodes.
+            // Do not try: the copy would use up the space that entries and the archives of other nodes need.
             throw new StorageException("no space for a snapshot: folder=" + path + ", needed bytes=" + snapshot.length()
                     + ", free bytes=" + freeBytes + "; free space there, or lower archive.bytes");
         }
@@ -190,7 +190,8 @@ final class ArchiveFolder implements AutoCloseable {
             if (bytes() <= maxBytes) {
                 return;
             }
-            // Older snapshots go first. Without the entries after them, they would look like the start of a gap.
+            // Older snapshots are deleted first. Without the entries after them, they would look like the start of a
+            // gap.
             final List<Path> older =
                     new ArrayList<>(snapshots.headMap(base.path()).keySet());
             entries.values().stream()

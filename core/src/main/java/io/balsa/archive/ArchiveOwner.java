@@ -17,7 +17,7 @@ public record ArchiveOwner(long clusterId, long origin, String stateMachine) {
                 stateMachine.substring(0, Math.min(stateMachine.length(), ArchiveHeadEncoder.stateMachineLength()));
     }
 
-    /** Returns whether the other one is certainly a different log. */
+    /** Returns whether the other owner certainly identifies a different log. */
     public boolean differsFrom(final ArchiveOwner other) {
         return clusterId != other.clusterId || (origin != 0 && other.origin != 0 && origin != other.origin);
     }

@@ -4,13 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What {@link ArchiveCheck} has found in the folder of one node.
+ * The result of {@link ArchiveCheck} for the folder of one node.
  *
  * @param folder the folder
- * @param owner the log in it; its cluster id is 0 if no file can be read
+ * @param owner the log that the folder contains; its cluster id is 0 if no file can be read
  * @param spans the states that can be restored, oldest first
  * @param problems one line for each damaged file and each gap
- * @param highestIndex highest index that the folder is known to have had; after the last span if entries are damaged or lack a base
+ * @param highestIndex highest index that was ever archived, as far as known. It is beyond the last span if entries are damaged or cannot be
+ *     replayed
  * @param bytes length of the files
  */
 public record ArchiveReport(

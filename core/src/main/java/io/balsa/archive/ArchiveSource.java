@@ -3,7 +3,10 @@ package io.balsa.archive;
 import io.balsa.snapshot.SnapshotFile;
 import org.jspecify.annotations.Nullable;
 
-/** The node, as its {@link Archiver} sees it. Times are milliseconds since 1970. Threading: called by the thread of the archiver. */
+/**
+ * Gives an {@link Archiver} the information that it needs from its node. Times are milliseconds since 1970. Threading: called by the thread
+ * of the archiver.
+ */
 public interface ArchiveSource {
     /** Returns the identity of the log. Its origin is 0 until the node knows a committed one. */
     ArchiveOwner owner();
@@ -21,6 +24,6 @@ public interface ArchiveSource {
     @Nullable
     SnapshotFile newestSnapshot();
 
-    /** Reports that the archive has continued with a snapshot, and lacks the entries from one index to another, inclusive. */
+    /** Reports a gap: the archive has continued with a snapshot, and lacks the entries of this range. Both indexes are inclusive. */
     void onGap(long firstIndex, long lastIndex);
 }

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A part of an archive without a gap: all states from the first base to the last entry. Times are milliseconds since 1970.
  *
- * @param bases at least one, oldest first
+ * @param bases the bases, at least one, oldest first
  * @param lastIndex index of the last entry
  * @param lastTerm its term
- * @param untilMs time until which the span has all committed entries, 0 if not known
+ * @param untilMs the span has all entries that were committed before this time; 0 if not known
  * @param firstClockMs time in the first entry that sets the clock of the cluster, {@link Long#MAX_VALUE} if there is none
  */
 public record ArchiveSpan(List<Base> bases, long lastIndex, long lastTerm, long untilMs, long firstClockMs) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread, which has no other work, because the disk may block it for an unlimited time. Any thread may call {@link #failure},
  * {@link #lagNs}, {@link #bytes} and {@link #cancelSnapshots}.
  *
- * <p>Errors: none are thrown. After a failure, the archiver closes its files. The next attempt begins with what is on the disk.
+ * <p>Errors: none are thrown. After a failure, the archiver closes its files. The next attempt reads them again from the disk.
  */
 public final class Archiver implements AutoCloseable {
     /** Time between two calls of {@link #doWork}. */
@@ -74,7 +74,7 @@ public final class Archiver implements AutoCloseable {
             if (archive != null && isOwn) {
                 copyEntries(archive);
                 copySnapshot(archive);
-                // A failure of the entries during the copy of a snapshot has closed the archive.
+                // Copying entries failed while the snapshot was copied, so the archive is closed.
                 failure = open == null ? failure : null;
             }
         } catch (final IOException | RuntimeException | OutOfMemoryError e) {
@@ -129,7 +129,7 @@ public final class Archiver implements AutoCloseable {
         }
     }
 
-    /** A failure here does not keep the entries from being copied. Returns whether the archive has the snapshot. */
+    /** Tries to copy a snapshot. If that fails, entries are still copied. Returns whether the archive has the snapshot. */
     private boolean tryAdd(final OpenArchive archive, final SnapshotFile snapshot) {
         if (isCancelled || !isDue(nextSnapshotNs)) {
             return false;
@@ -150,7 +150,7 @@ public final class Archiver implements AutoCloseable {
         }
     }
 
-    /** New entries do not wait until a long snapshot is copied. */
+    /** Copies new entries between the chunks of a snapshot, so that a long snapshot does not delay them. */
     private void betweenChunks(final OpenArchive archive) {
         if (isCancelled) {
             throw new CancellationException();
@@ -203,7 +203,7 @@ public final class Archiver implements AutoCloseable {
         return bytes;
     }
 
-    /** Ends the copy of a snapshot, and begins no other one, because the node is about to close. */
+    /** Stops copying snapshots, because the node is about to close. */
     public void cancelSnapshots() {
         isCancelled = true;
     }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner; blocks for the disk. Errors: after an exception, the caller must close the copier.
  */
 final class EntryCopier implements AutoCloseable {
-    /** Longer syncs would delay those of the log, if both are on the same disk. */
+    /** Maximum number of bytes per sync. Longer syncs would delay the syncs of the log on the same disk. */
     private static final long MOST_SYNC_BYTES = 4 << 20;
-    /** Without new entries, the head gets a new time this often. */
+    /** Interval for updating the time in the head of the file while there are no new entries. */
     private static final long QUIET_MS = 500;
 
     private final Disk disk;
@@ -24,7 +24,7 @@ final class EntryCopier implements AutoCloseable {
     private final ArchiveSource node;
 
     private @Nullable EntryFileWriter writer;
-    /** Last time at which the archive had everything that the cluster had committed, as far as the node knew. */
+    /** Last time at which the archive was known to contain all committed entries. */
     private long currentMs;
 
     private long committedMs;

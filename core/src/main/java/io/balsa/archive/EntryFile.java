@@ -14,13 +14,13 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * A file with entries in an archive, up to the last entry that its head counts.
+ * A file with entries in an archive. Its head says how many bytes are valid; later bytes are ignored.
  *
  * @param path path of the file
  * @param head its first record
  */
 record EntryFile(Path path, EntryFileHead head) {
-    /** A running node may write the head while it is read. */
+    /** Maximum number of attempts to read the head, because a running node may write it at the same time. */
     private static final int HEAD_ATTEMPTS = 3;
 
     /**
@@ -42,7 +42,7 @@ record EntryFile(Path path, EntryFileHead head) {
         }
     }
 
-    /** Returns whether the file has all bytes that the head counts. */
+    /** Returns whether the file is at least as long as its head says. */
     boolean hasItsLength(final Disk disk) throws IOException {
         try (DiskFile file = disk.openToRead(path)) {
             return file.size() >= head.lengthBytes();

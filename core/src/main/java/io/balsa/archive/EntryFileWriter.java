@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Appends entries to a file of the archive. They count only after {@link #commit}.
+ * Appends entries to a file of the archive. Readers see them only after {@link #commit}.
  *
  * <p>Threading: one owner. Errors: after an {@link IOException}, the caller must close the writer. A new one continues after the last commit.
  */
@@ -70,7 +70,8 @@ final class EntryFileWriter implements AutoCloseable {
     }
 
     /**
-     * Makes the entries durable, and then the head that counts them. In the other order, a power cut could leave a file that looks damaged.
+     * Syncs the entries, and then writes and syncs the head with the new length. In the other order, a power cut could leave a file that
+     * looks damaged.
      *
      * @return the file with its new head
      */

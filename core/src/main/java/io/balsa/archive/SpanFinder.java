@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * Joins the snapshots and entries of an archive to spans. The caller passes the files in the order of their first indexes. They may overlap.
+ * Groups the snapshots and entries of an archive into {@linkplain ArchiveSpan spans}. The caller passes the files in the order of their
+ * first indexes. They may overlap.
  *
  * <p>Threading: one owner.
  */
@@ -28,7 +29,7 @@ final class SpanFinder implements EntryConsumer {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TimeEntryDecoder time = new TimeEntryDecoder();
 
-    /** The bases of the current run of entries. Without one, the entries cannot be replayed. */
+    /** The bases of the current run of entries. Without a base, the entries cannot be replayed. */
     private final List<Base> bases = new ArrayList<>();
 
     private long lastIndex = -1;
@@ -45,7 +46,7 @@ final class SpanFinder implements EntryConsumer {
         this.problems = problems;
     }
 
-    /** The entries of a file follow. */
+    /** Called before the entries of a file. */
     void onFile(final EntryFileHead head) {
         final long previousIndex = head.firstIndex() - 1;
         if (previousIndex <= lastIndex) {
@@ -129,7 +130,10 @@ final class SpanFinder implements EntryConsumer {
         firstClockMs = UNKNOWN_MS;
     }
 
-    /** If a base is before the first time entry of the log, it already existed at that time. The node may have copied it much later. */
+    /**
+     * Corrects the time of a base. If a base is before the first time entry of the log, it already existed at that time. The node may have
+     * copied it much later.
+     */
     private Base withClock(final Base base) {
         return base.index() < firstClockIndex
                 ? new Base(base.snapshot(), base.index(), Math.min(base.timeMs(), firstClockMs))

@@ -6,7 +6,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Says when a node has applied the entries up to the next mark, by its own clock. Times are milliseconds since 1970.
+ * Records when a node applied the entries between this mark and the next one. The time comes from the clock of that node. Times are
+ * milliseconds since 1970.
  *
  * <p>In a file, it is a frame whose type, term and index are 0. The payload contains the two times.
  *

@@ -35,8 +35,9 @@
  *
  * <h2>Crashes</h2>
  *
- * <p>A file gets its name when its head is durable. Entries are synced before the head counts them, and the head is one sector. So every byte up
- * to {@code lengthBytes} is valid after any crash, and anything else is damage. The node copies the rest again from its log.
+ * <p>A file gets its name when its head is durable. Entries are synced before the length in the head is updated, and the head fits into one
+ * sector. So every byte up to {@code lengthBytes} is valid after any crash, and anything else is damage. The node copies the rest again
+ * from its log.
  *
  * <h2>Time</h2>
  *
@@ -46,8 +47,8 @@
  *
  * <h2>The node never waits</h2>
  *
- * <p>The node deletes old entries whether the archive has them or not. If the archive then lacks entries, it continues with the newest snapshot,
- * and has a gap. The same happens when a follower receives a snapshot instead of entries.
+ * <p>The node deletes old entries from its log even if they are not archived yet. If the archive then lacks entries, it continues with the
+ * newest snapshot, and has a gap. The same happens when a follower receives a snapshot instead of entries.
  */
 @NullMarked
 package io.balsa.archive;

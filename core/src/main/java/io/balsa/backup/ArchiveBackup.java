@@ -38,7 +38,7 @@ import org.agrona.collections.MutableReference;
  */
 public final class ArchiveBackup {
     private static final long NO_LIMIT = Long.MAX_VALUE;
-    /** A requested time is rejected if the archive knows the times of its writes less exactly than this. */
+    /** Maximum uncertainty about the times of writes. If the uncertainty is larger at a requested time, that time is rejected. */
     private static final long MOST_DOUBT_MS = 5_000;
 
     private final Disk disk;
@@ -158,7 +158,10 @@ public final class ArchiveBackup {
                 + "; choose a later time, or an index");
     }
 
-    /** Loads the newest base that is not too new. Its own time counts, too, because the clocks of node and cluster may differ. */
+    /**
+     * Loads the newest base before the requested state. The cluster time in the loaded state is checked, too, because the clocks of node
+     * and cluster may differ.
+     */
     private Optional<LogReplay> begin(
             final ArchiveSpan span,
             final Supplier<? extends StateMachine> stateMachines,

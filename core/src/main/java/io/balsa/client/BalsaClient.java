@@ -32,7 +32,7 @@ public final class BalsaClient implements AutoCloseable {
         start(thread, pump);
     }
 
-    /** Creates a client that works only while its caller steps the pump. */
+    /** Creates a client without a thread. The caller must call {@link RequestPump#step} itself. */
     BalsaClient(final ClientConfig config, final RequestPump pump, final NanoClock clock) {
         this.config = config;
         this.clock = clock;
@@ -45,7 +45,7 @@ public final class BalsaClient implements AutoCloseable {
     /**
      * Creates a client and returns at once, even if there is no leader yet. Requests wait for a leader until their own timeout.
      *
-     * <p>Use this method in a process that also runs a node. A single node of several has no leader until the others start.
+     * <p>Use this method in a process that also runs a node. The first node of a cluster has no leader until the others start.
      */
     public static BalsaClient open(final ClientConfig config) {
         return new BalsaClient(config, false);
@@ -99,8 +99,8 @@ public final class BalsaClient implements AutoCloseable {
      * Sends a command and waits until it is committed and applied. It is applied exactly once.
      *
      * @return response of the state machine
-     * @throws IndeterminateOutcomeException if no answer arrived within the request timeout, or the thread was interrupted: the command may
-     *     or may not have been applied
+     * @throws IndeterminateOutcomeException if the command may or may not have been applied. For example, no answer arrived within the
+     *     request timeout, the thread was interrupted, or the session was lost
      * @throws NoLeaderException if no leader was found in that time: the command was not applied
      * @throws CommandTooLargeException if the command exceeds the cluster's limit
      * @throws LeaderDiskFullException if the leader has no room for the command: it was not applied
@@ -114,8 +114,8 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     /**
-     * Sends a query to the state machine and waits for the answer. The answer reflects every command that was answered before this call
-     * (linearizable), even if {@link ClientConfig.Builder#readFrom another node} than the leader answers.
+     * Sends a query to the state machine and waits for the answer. The answer is linearizable: it reflects every command that was answered
+     * before this call. This is also true if {@link ClientConfig.Builder#readFrom a follower} answers.
      *
      * @return response of the state machine
      * @throws NoLeaderException if no leader answered within the request timeout
@@ -165,10 +165,11 @@ public final class BalsaClient implements AutoCloseable {
      * <p>Allocates nothing for commands up to {@link ClientConfig.Builder#retainedBytes retainedBytes} divided by
      * {@link ClientConfig.Builder#maxOutstanding maxOutstanding}, which is 4 KiB by default.
      *
-     * @param buffer borrowed for the call
+     * @param buffer contains the command; borrowed for the call
      * @param id chosen by the caller; the handler gets it instead of a sequence
-     * @param handler called once, on the client's thread, and must not block. It may offer more requests, which are always accepted while
-     *     the client is open. For any status except {@link ResponseStatus#OK}, the buffer contains the reason as UTF-8
+     * @param handler receives the result. It is called once, on the client's thread, and must not block. It may offer more requests, which
+     *     are always accepted while the client is open. For any status except {@link ResponseStatus#OK}, the buffer contains the reason as
+     *     UTF-8
      * @return false if the queue is full or the client is closed; the handler is then not called
      */
     public boolean offerCommand(
@@ -207,8 +208,8 @@ public final class BalsaClient implements AutoCloseable {
 
     /**
      * Closes the session and fails outstanding requests. Commands that were already sent fail with an
-     * {@link IndeterminateOutcomeException}. The method waits until this is done, unless code chained to a future calls it: the client's
-     * thread then closes as its next step.
+     * {@link IndeterminateOutcomeException}. The method waits until this is done. If code chained to a future calls it, it does not wait:
+     * the client's thread closes the session in its next step.
      */
     @Override
     public void close() {
@@ -274,7 +275,10 @@ public final class BalsaClient implements AutoCloseable {
         return isTaken;
     }
 
-    /** Check before the request is queued: a call that throws an exception must have no effect. */
+    /**
+     * Checks that the calling thread may block. This happens before the request is queued, because a call that throws an exception must
+     * have no effect.
+     */
     private void checkMayBlock() {
         if (mustNotWait()) {
             throw new IllegalStateException(

@@ -35,7 +35,7 @@ final class CallbackRequest extends Request {
     /**
      * Prepares the object for its next request.
      *
-     * @param newMode null for a command
+     * @param newMode read mode of a query; null for a command
      */
     void begin(
             final @Nullable ReadMode newMode,
@@ -95,7 +95,7 @@ final class CallbackRequest extends Request {
         pool.give(this);
     }
 
-    /** An exception thrown by the caller's handler must not reach the client: it also serves other callers. */
+    /** Calls the handler. Its exceptions must not reach the client, because the client also serves other callers. */
     private void tell(final ResponseStatus status, final DirectBuffer buffer, final int offset, final int bodyLength) {
         final ReplyHandler caller = handler;
         // Set this before the call: if the handler throws an error, it must not be called a second time.

@@ -50,14 +50,15 @@ public interface ClientPort extends AutoCloseable {
     }
 
     /**
-     * Replaces the addresses that clients get of the leader and of the members. By default, a port keeps those of its settings.
+     * Replaces the addresses of the leader and the members that the port reports to clients. By default, a port keeps those of its
+     * settings.
      *
      * @param addresses client addresses as {@code host:port}, by node id; they include that of this node. The text is empty for a member
      *     whose address is not known
      * @param isMember returns whether a node is in the current membership; borrowed for the call
      */
     default void setMembers(final Map<Integer, String> addresses, final IntPredicate isMember) {
-        // Optional: without it, all members must be in the settings.
+        // Optional: if a port ignores this call, all members must be in the settings.
     }
 
     /** Returns the counters of the port. */

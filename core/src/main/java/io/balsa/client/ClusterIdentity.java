@@ -3,7 +3,7 @@ package io.balsa.client;
 /**
  * The cluster that a client belongs to: the configured one, or else the cluster of the first node that served the client.
  *
- * <p>Without this check, a client that names no cluster could continue in a different one that now uses the same addresses.
+ * <p>Without this check, a client without a cluster id could connect to a different cluster that now uses the same addresses.
  *
  * <p>Threading: one owner.
  */

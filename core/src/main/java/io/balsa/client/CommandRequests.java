@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the unanswered commands and the session that numbers them.
+ * Keeps the unanswered commands of a client, and its session.
  *
  * <p>If the leader changes, the client sends the unanswered commands again, in order and in the same session. So each one is applied
  * exactly once (Raft dissertation, section 6.3). A command is reported as not applied only if every node that received it rejected it.
@@ -20,7 +20,7 @@ final class CommandRequests {
     private static final long NO_SESSION = 0;
     /** Time between two requests for a session if the disk of the leader is full. */
     private static final long ASK_AGAIN_NS = 100_000_000L;
-    /** Time until a request for a session is repeated: longer than a leader needs to notice that it cannot commit. */
+    /** Time until a request for a session is repeated. Within this time, a leader notices if it cannot commit. */
     private static final long REPEAT_NS = 10_000_000_000L;
 
     private static final UnsafeBuffer NOTHING = new UnsafeBuffer(new byte[0]);
@@ -41,7 +41,7 @@ final class CommandRequests {
     private int window;
     /** The last command of earlier sessions. The current session gives the next command the sequence 1. */
     private long sessionBase;
-    /** Negative, because queries use the positive numbers. */
+    /** Correlation id of the request for a session. It is negative, because queries use the positive numbers. */
     private long openCorrelationId;
 
     private boolean isSessionAsked;
@@ -154,7 +154,8 @@ final class CommandRequests {
         if (unsentBytes() > 0) {
             if (requests.isOldestNext()) {
                 // The client may have given up an earlier command after this one was encoded. The new acknowledged
-                // sequence keeps a node from applying that command later.
+                // sequence prevents a node
+                // from applying that command later.
                 final long ackedSequence = requests.oldest() - 1 - sessionBase;
                 requests.putLong(requests.oldest(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence);
             }

@@ -40,7 +40,7 @@ public interface EgressHandler {
     /**
      * The leader has changed since the last call.
      *
-     * @param leaderId 0 if unknown
+     * @param leaderId id of the leader, 0 if unknown
      * @param self whether this node is the leader; true even if it lost its leadership and regained it since the last call
      */
     void onLeaderChanged(int leaderId, boolean self);

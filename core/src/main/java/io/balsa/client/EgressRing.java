@@ -165,7 +165,7 @@ public final class EgressRing {
     /**
      * Sets the current leader; repeated calls with the same values cost nothing.
      *
-     * @param leaderId 0 if unknown
+     * @param leaderId id of the leader, 0 if unknown
      * @param self whether this node is the leader
      */
     public void leaderChanged(final int leaderId, final boolean self) {

@@ -49,7 +49,7 @@ final class EventRequests {
         isAsked = false;
     }
 
-    /** The handler gets no more events, not even the rest of an answer that it handles now. */
+    /** Stops the delivery of events, including the remaining events of the current answer. */
     void close() {
         isClosed = true;
     }
@@ -102,7 +102,7 @@ final class EventRequests {
         return true;
     }
 
-    /** If the handler throws an exception, the client asks again for the events after the current one. */
+    /** Passes the events to the handler. If the handler throws an exception, the client asks again for the events after the current one. */
     private void deliver(final EventHandler target, final DirectBuffer buffer, final int offset, final int end) {
         final long coveredNumber = EventBatch.lastNumber(buffer, offset);
         int position = offset + EventBatch.HEADER_LENGTH;

@@ -16,7 +16,7 @@ final class FutureRequest extends Request {
     private final long deadlineNs;
     private final CompletableFuture<byte[]> future;
 
-    /** @param mode null for a command */
+    /** @param mode read mode of a query; null for a command */
     FutureRequest(final @Nullable ReadMode mode, final byte[] bytes, final long deadlineNs) {
         this(mode, bytes.clone(), deadlineNs, new CompletableFuture<>());
     }
@@ -57,7 +57,7 @@ final class FutureRequest extends Request {
         return deadlineNs;
     }
 
-    /** If the heap is full, only this caller loses its response. */
+    /** Completes the future with a copy of the response. If the heap is full, only this caller loses its response. */
     @Override
     void answer(final DirectBuffer response, final int offset, final int length) {
         final byte[] copy;

@@ -122,7 +122,7 @@ public final class GatewayCounters {
         increment(replies);
     }
 
-    /** There is only one writer, so no atomic addition is needed, only a store that readers can see. */
+    /** Adds 1 to a counter. There is only one writer, so no atomic addition is needed, only a store that readers can see. */
     private static void increment(final AtomicLong counter) {
         counter.setRelease(counter.getPlain() + 1);
     }

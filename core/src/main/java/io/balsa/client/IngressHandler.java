@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
  */
 public interface IngressHandler {
     /**
-     * A command.
+     * Receives a command.
      *
      * @param buffer holds a {@code CommandEntry} of the entry schema and the bytes of the command: exactly the payload of the log entry
      */
@@ -22,12 +22,12 @@ public interface IngressHandler {
     /** A request to close a session; {@code buffer} holds a complete {@code SessionCloseEntry}. */
     boolean onSessionClose(long connectionId, long correlationId, DirectBuffer buffer, int offset, int length);
 
-    /** A linearizable query. */
+    /** Receives a linearizable query. */
     boolean onQuery(long connectionId, long correlationId, DirectBuffer buffer, int offset, int length);
 
     /**
-     * A query that may be answered without messages to other nodes. By default, it is handled like a linearizable one, whose answer is only
-     * fresher.
+     * A query that may be answered without messages to other nodes. By default, it is handled like a linearizable query, which is always
+     * fresh enough.
      *
      * @param maxAgeNs maximum age of the state in nanoseconds; negative for a linearizable query that accepts the lease of the leader
      */

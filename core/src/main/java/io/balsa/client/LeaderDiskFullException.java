@@ -1,9 +1,9 @@
 package io.balsa.client;
 
 /**
- * The command was not applied because the disk of the leader, the memory of its state machine, or the disks of a majority are full. Repeat
- * the command once there is room. The cluster still answers queries. A leader rejects commands in the same way while commits need two zones
- * and only one stores entries.
+ * The command was not applied because there is no space. The cause is a full disk on the leader or on a majority of the nodes, or the
+ * memory limit of the leader's state machine. Repeat the command once there is room. The cluster still answers queries. A leader also
+ * rejects commands this way if commits need two zones, but only one zone stores entries.
  */
 public final class LeaderDiskFullException extends ClientException {
     /** Creates an exception with a message. */

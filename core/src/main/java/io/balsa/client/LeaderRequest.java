@@ -143,7 +143,10 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
                 : new ClientException(text + "; it was not done");
     }
 
-    /** A rejection says nothing about earlier copies of the request. The leader may even commit one of them afterwards. */
+    /**
+     * Returns the exception for a rejection. Earlier copies of a rejected request may still take effect. The leader may even commit one of
+     * them afterwards.
+     */
     private ClientException refusal(final String reason) {
         if (inDoubt == 0) {
             return new ClientException(reason);

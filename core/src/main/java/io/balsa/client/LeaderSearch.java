@@ -22,7 +22,10 @@ final class LeaderSearch {
     private static final long FIRST_PAUSE_NS = 10_000_000L;
     private static final long MAX_PAUSE_NS = 50_000_000L;
 
-    /** While a leader hangs, the client may wait for it twice. That must not delay the search for the next leader. */
+    /**
+     * Number of timeouts after which the connect timeout doubles. A frozen leader can cause two timeouts, and these must not slow down the
+     * search for the next leader.
+     */
     private static final int LATE_PER_DOUBLING = 3;
 
     private static final int MOST_DOUBLINGS = 2;
@@ -73,17 +76,17 @@ final class LeaderSearch {
         failedNs = nowNs;
     }
 
-    /** A node has not welcomed the client in time. */
+    /** A node has not answered the handshake in time. */
     void onLate() {
         lateCount = Math.min(lateCount + 1, MOST_DOUBLINGS * LATE_PER_DOUBLING);
     }
 
-    /** A suitable node has welcomed the client. */
+    /** A suitable node has answered the handshake. */
     void onWelcomed() {
         lateCount = 0;
     }
 
-    /** Returns the time limit for the next attempt. It grows while attempts are too short, because the nodes may be far away or busy. */
+    /** Returns the time limit for the next attempt. It grows while attempts time out, because the nodes may be far away or busy. */
     long connectTimeoutNs(final long firstNs) {
         final int doublings = lateCount / LATE_PER_DOUBLING;
         return firstNs > (Long.MAX_VALUE >> MOST_DOUBLINGS) ? firstNs : firstNs << doublings;

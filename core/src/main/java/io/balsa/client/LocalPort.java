@@ -6,7 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port of a node for clients of the same process. Its connections are memory. A client gets it from a {@link ClientConfig.LocalNode}.
+ * The port of a node for clients of the same process. Its connections use memory instead of sockets. A client gets it from a
+ * {@link ClientConfig.LocalNode}.
  *
  * <p>Threading: any thread.
  */

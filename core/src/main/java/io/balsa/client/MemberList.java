@@ -14,7 +14,7 @@ final class MemberList {
     /**
      * Returns the client addresses by node id. Returns none for a node of an older release, and skips invalid ones.
      *
-     * @param welcome its address of the leader was read already
+     * @param welcome the message; the caller has already read the leader's address from it
      * @param end offset of the end of the message
      */
     static SortedMap<Integer, MemberAddress> of(final ClientWelcomeDecoder welcome, final int end) {

@@ -169,7 +169,7 @@ final class OutstandingRequests {
     /**
      * Adds the request whose frame was written at the offset from {@link #claim}.
      *
-     * @param deadlineNs not earlier than the deadline of the previous request
+     * @param deadlineNs deadline of the request, not earlier than the deadline of the previous request
      */
     long commit(final int frameLength, final long deadlineNs) {
         final int slot = slot(next);

@@ -45,7 +45,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     /** Whether queries now go to a different node than before, which may have smaller limits or an older release. */
     private boolean isWayNew;
 
-    /** Whether the last attempt to send has ended at the {@link QueryWindow}. */
+    /** Whether the {@link QueryWindow} stopped the last attempt to send. */
     private boolean isHeldBack;
 
     QueryRequests(
@@ -100,8 +100,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         if (length > way.maxCommandBytes()) {
             throw new CommandTooLargeException(length, way.maxCommandBytes());
         }
-        // The first release knows only linearizable queries. It gets all queries as such, so their answers are only
-        // fresher.
+        // The first release knows only linearizable queries. So all queries are sent as linearizable ones, which are
+        // always fresh enough.
         final boolean isPlain = mode == ReadMode.LINEARIZABLE || way.isFirstRelease();
         final int frameLength =
                 (isPlain ? RequestEncoder.QUERY_HEAD_LENGTH : RequestEncoder.RELAXED_QUERY_HEAD_LENGTH) + length;
@@ -250,7 +250,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
 
     /**
      * Ends the queries that exceed the node's limit. The node would close the connection when it receives one of them, and later queries
-     * would never be sent. The same is true for queries that an older release does not know, so it gets them in another form.
+     * would never be sent. A node of an older release also closes the connection at an unknown query, so such queries are converted.
      */
     private void adaptToNode() {
         final MemberConnection way = way();
@@ -340,7 +340,10 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         return true;
     }
 
-    /** The state of the chosen node is too old for a query. Returns whether the leader gets it. The node still answers the others. */
+    /**
+     * Moves a query to the leader, because the state of the chosen node is too old for it. Returns whether the query was moved. The other
+     * queries stay with the chosen node.
+     */
     private boolean moveToLeader(final long sequence) {
         final boolean isMoved =
                 leader.isUp() && prepareFor(leader, sequence) == null && requests.move(sequence, leader.sendBuffer());

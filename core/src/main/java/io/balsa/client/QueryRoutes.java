@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends each query to a node that can answer it in its {@link ReadMode}. Most modes need the leader, or nodes that reach it.
  *
- * <p>Local queries go to the nearest node and need no leader, so they must never wait for the others. They have their own connection and
- * memory, which the first of them creates, and their own sequences.
+ * <p>Local queries go to the nearest node and need no leader, so they must never wait for the others. They have their own connection,
+ * memory and sequence numbers. The first local query creates these.
  *
  * <p>Threading: one owner.
  */

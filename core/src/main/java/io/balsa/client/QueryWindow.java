@@ -1,17 +1,20 @@
 package io.balsa.client;
 
 /**
- * Limits the number of queries that are on their way, by the length of recent answers.
+ * Limits the number of unanswered queries. The limit depends on the length of recent answers.
  *
- * <p>A node disconnects a client that has too many unread answers, and it can answer faster than a client reads. If the client then sent all
- * its queries again, the node would answer most of them in vain, again and again.
+ * <p>A node disconnects a client that has too many unread answers, and it can answer faster than a client reads. If the client then sent
+ * all its queries again, the node would disconnect it again, and most answers would be lost each time.
  *
  * <p>A long answer shrinks the window at once. Each shorter one widens it by one query, which doubles it in a round trip.
  *
  * <p>Threading: one owner.
  */
 final class QueryWindow {
-    /** A quarter of what a node keeps for a client. Long answers may fill only half of each of its buffers. */
+    /**
+     * Limit for the bytes of all expected answers: a quarter of the node's buffer space for one client. With long answers, the node can
+     * fill each buffer only by half.
+     */
     private static final int ANSWER_BYTES = 4 << 20;
 
     private int size = ANSWER_BYTES;

@@ -4,7 +4,7 @@ import io.balsa.link.Settings;
 import java.time.Duration;
 
 /**
- * How a node proves that the answer to a query is fresh enough. The caller chooses this for each query.
+ * Defines how fresh the answer to a query must be, and how a node ensures that. The caller chooses this for each query.
  *
  * <table>
  *   <caption>Ways to read</caption>
@@ -28,12 +28,12 @@ public final class ReadMode {
     public static final ReadMode LINEARIZABLE = new ReadMode(-2);
 
     /**
-     * Linearizable as long as the clocks of the members are right. The leader answers without asking the others, because they elect no other
-     * leader for some time after they have heard from it. Without a valid lease, or on another node, the query is answered like a
-     * {@link #LINEARIZABLE} one.
+     * Linearizable as long as the clocks of the members run at the right speed. The leader answers without asking the others. This is safe
+     * because a member does not vote for some time after each message from the leader. Without a valid lease, or on another node, the query
+     * is answered like a {@link #LINEARIZABLE} one.
      *
-     * <p>This needs monotonic clocks whose speeds differ by less than 1 %, and which also run while a process is paused. The clock of a
-     * virtual machine that is suspended or moved may stand still; the answer may then be old. {@code tick.ms} and {@code election.ticks}
+     * <p>The speeds of the monotonic clocks must differ by less than 1 %. The clocks must also run while a process is paused. The clock of
+     * a virtual machine that is suspended or moved may stand still; the answer may then be old. {@code tick.ms} and {@code election.ticks}
      * must be equal on all nodes.
      */
     public static final ReadMode LEASE = new ReadMode(-1);
@@ -51,11 +51,11 @@ public final class ReadMode {
     }
 
     /**
-     * Like {@link #LOCAL}, but with a limit. The answer contains every command that was answered earlier than {@code maxAge} before the node
-     * executes the query. A node that cannot promise this from what it knows asks the leader first. If that is not possible, the client sends
-     * the query to the leader itself. Without a leader, the result is {@link ResponseStatus#TOO_OLD}.
+     * Like {@link #LOCAL}, but with a limit. The state is at most {@code maxAge} old when the node executes the query: it contains every
+     * command that was answered before that. If the node is not sure of this, it asks the leader first. If that is not possible, the client
+     * sends the query to the leader itself. Without a leader, the result is {@link ResponseStatus#TOO_OLD}.
      *
-     * @param maxAge from 1 ms to 1 day, rounded down to milliseconds; create the object once and reuse it
+     * @param maxAge maximum age, from 1 ms to 1 day, rounded down to milliseconds; create the object once and reuse it
      * @throws IllegalArgumentException if it is out of range
      */
     public static ReadMode localWithin(final Duration maxAge) {

@@ -247,7 +247,7 @@ final class RequestEncoder {
     }
 
     /**
-     * Changes the frame of any query to one that the first release knows.
+     * Converts the frame of a query to the format of the first release.
      *
      * @return the new length of the frame
      */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * their futures.
  *
  * <p>Commands and queries have separate queues. So a command that has to wait, for example for a session, does not delay queries. Local
- * queries have another one, because they need no leader.
+ * queries have a third queue, because they need no leader.
  *
  * <p>Threading: one thread calls {@link #run}, or {@link #step} repeatedly. Any thread calls {@link #submit}, {@link #submitAtOnce},
  * {@link #trySubmit} and {@link #close}. Every request is completed, even after the thread has ended.
@@ -397,7 +397,7 @@ final class RequestPump implements Runnable, ReplyHandler {
         }
     }
 
-    /** Each caller gets a separate exception with its own stack trace. */
+    /** Fails a request that was not sent. Each caller gets a separate exception with its own stack trace. */
     private static void failUnsent(final Request request, final ClientException reason) {
         request.fail(ResponseStatus.SHUTTING_DOWN, new ClientException(String.valueOf(reason.getMessage()), reason));
     }

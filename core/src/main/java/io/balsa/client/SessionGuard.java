@@ -3,10 +3,10 @@ package io.balsa.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps clients out of the sessions of other users. A {@link ClientPort} asks it before a connection opens a session, and before it uses one
- * for the first time.
+ * Prevents a client from using the session of another user. A {@link ClientPort} asks it before a connection opens a session, and before it
+ * uses one for the first time.
  *
- * <p>A user is the name in the certificate of a connection, and empty without one. Threading: the node's duty cycle.
+ * <p>The user of a connection is the name in its certificate. Without a certificate, the name is empty. Threading: the node's duty cycle.
  */
 public interface SessionGuard {
     /** Lets every client use every session. */
@@ -41,7 +41,7 @@ public interface SessionGuard {
     @Nullable
     String ownerFor(String user);
 
-    /** Returns false if a session with an owner must wait, because owners are about to take effect. */
+    /** Returns false while the cluster is starting to record the owners of sessions. A session with an owner must wait until then. */
     boolean canOpenOwned();
 
     /** Decides whether a user may send commands in a session, or close it. */

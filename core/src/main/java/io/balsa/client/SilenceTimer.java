@@ -5,8 +5,8 @@ package io.balsa.client;
  *
  * <p>A ping is due if either side was silent for the ping interval. So a client that only receives also shows the node that it is alive.
  *
- * <p>On a slow network, a long request may take longer than the timeout, and the ping waits behind it. So the node also counts as alive if a
- * full connection has room again, because it has then received something.
+ * <p>On a slow network, a long request may take longer than the timeout, and the ping waits behind it. So the node is also considered alive
+ * if a full connection has room again: the node must have received some bytes.
  *
  * <p>Threading: one owner.
  */

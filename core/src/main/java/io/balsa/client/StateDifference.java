@@ -5,8 +5,8 @@ package io.balsa.client;
  *
  * @param members number of these members, normally 0
  * @param equalIndex last index at which the states were equal, 0 if they were not compared before
- * @param differentIndex first index at which they differed, 0 if there is no difference. The cause is an entry after {@code equalIndex}, and
- *     not after this one
+ * @param differentIndex first index at which they differed, 0 if there is no difference. The entry that caused it is between
+ *     {@code equalIndex} (exclusive) and this index (inclusive)
  */
 public record StateDifference(int members, long equalIndex, long differentIndex) {
     /** No difference is known. */

@@ -13,7 +13,7 @@ public interface StatusSource {
      * Sets all fields of the reply except {@code correlationId}, {@code clusterId} and {@code nodeId}, which the gateway has set.
      * {@code dataDirectory} must be set last, because it has a variable length.
      *
-     * @param reply borrowed until the method returns
+     * @param reply the reply to fill; borrowed until the method returns
      */
     void fill(StatusReplyEncoder reply);
 

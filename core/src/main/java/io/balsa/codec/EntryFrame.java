@@ -119,7 +119,7 @@ public final class EntryFrame {
             final long index,
             final int type) {
         final int end = offset + alignedLength(payloadLength);
-        // These bytes contain the padding. Everything else in them is overwritten.
+        // Zero the padding. This also zeroes some other bytes, which are overwritten later.
         buffer.putInt(end - Long.BYTES - Integer.BYTES, 0);
         buffer.putLong(end - Long.BYTES, 0);
         buffer.putInt(offset + LENGTH_OFFSET, HEADER_LENGTH + payloadLength, BYTE_ORDER);

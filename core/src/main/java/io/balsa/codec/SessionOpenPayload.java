@@ -24,8 +24,8 @@ public final class SessionOpenPayload {
             MessageHeaderDecoder.ENCODED_LENGTH + SessionOpenEntryDecoder.maxResponseBytesEncodingOffset();
 
     /**
-     * The first limit for responses in bytes. It is valid until an entry contains another limit, but only in a log whose first entry has a
-     * payload. That payload is an origin, which the first release does not write.
+     * The first limit for responses in bytes. It is valid until an entry contains another limit. It applies only to a log whose first entry
+     * contains an origin; the first release wrote no origin.
      */
     public static final int FIRST_LIMIT = 64 << 10;
 
@@ -41,7 +41,7 @@ public final class SessionOpenPayload {
     /**
      * Writes the owner after the block, and returns the offset after it.
      *
-     * @param owner null for none; otherwise at most {@link #MAX_OWNER_LENGTH} bytes
+     * @param owner name of the owner, null for none; otherwise at most {@link #MAX_OWNER_LENGTH} bytes
      */
     public static int putOwner(final MutableDirectBuffer buffer, final int blockEnd, final @Nullable String owner) {
         if (owner == null) {

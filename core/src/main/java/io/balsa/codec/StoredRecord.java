@@ -8,8 +8,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A message of the storage schema in a file. It fits into one sector, so it is either written completely or found to be damaged. Its head
- * is the same as on a connection.
+ * A message of the storage schema in a file. It fits into one sector, so it is either written completely or found to be damaged. It starts
+ * with the same header as a message on a connection.
  *
  * <pre>
  *   0        4        8                16                        512

@@ -210,8 +210,8 @@ public final class FileDisk implements Disk {
     }
 
     /**
-     * Stops at a directory that this user cannot write to, and at a mount point. The process cannot have created names there. Such a
-     * directory may also be unreadable, or on a file system that cannot be synced.
+     * Syncs the parent directories, up to the first one that is a mount point or not writable for this user. The process cannot have
+     * created names there. Such a directory may also be unreadable, or on a file system that cannot be synced.
      */
     @Override
     public void syncWayTo(final Path directory) throws IOException {
@@ -280,7 +280,7 @@ public final class FileDisk implements Disk {
         return Objects.requireNonNull(file.toAbsolutePath().getParent(), "lock file without a parent directory");
     }
 
-    /** Opens a file and creates it if necessary. Reports a full disk as such. */
+    /** Opens a file and creates it if necessary. Throws a {@link DiskFullException} if the disk is full. */
     private static FileChannel make(final Path file, final StandardOpenOption... options) throws IOException {
         try {
             return FileChannel.open(file, options);

@@ -3,10 +3,10 @@ package io.balsa.disk;
 import java.util.function.LongSupplier;
 
 /**
- * The free space that a file system needs to overwrite existing bytes, because it writes all bytes to a new place. Without it, the next
- * write to the log or of a vote would fail, and that would stop the node. So new files must leave some of it.
+ * Reserves free space on copy-on-write file systems, which need free space even to overwrite existing bytes. Without this space, the next
+ * write to the log or of a vote would fail, and that would stop the node. So new files must not use the reserve.
  *
- * <p>On other file systems, there is always enough. But even there, new files may have to leave space for other files.
+ * <p>Other file systems need no such reserve. But even there, new files may have to leave space for other files.
  *
  * <p>Threading: one owner.
  */

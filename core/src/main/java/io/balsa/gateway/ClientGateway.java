@@ -198,7 +198,7 @@ public final class ClientGateway implements ClientPort {
 
     private boolean isSilent(final GatewayConnection connection, final long nowNs) {
         if (connection.isReadPaused()) {
-            // This node itself has not read for a while, so the silence is not the client's.
+            // The node itself has not read for a while, so the client may have sent something.
             return false;
         }
         final boolean open = connection.state() == GatewayConnection.State.OPEN;

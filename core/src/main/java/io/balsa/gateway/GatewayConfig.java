@@ -162,7 +162,7 @@ public final class GatewayConfig {
         /**
          * Sets the client address of a member. A node that is not the leader sends clients to the address of the leader.
          *
-         * @param address {@code host:port}
+         * @param address the address, as {@code host:port}
          */
         public Builder clientAddress(final int memberId, final String address) {
             clientAddresses.put(memberId, MemberAddress.parse(address).toString());

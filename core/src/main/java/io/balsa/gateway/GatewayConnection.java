@@ -27,7 +27,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         CLOSED,
         /** Accepted; the client must send a hello next. */
         GREETING,
-        /** Welcomed; the client may send requests. */
+        /** The handshake is complete; the client may send requests. */
         OPEN,
         /** Accepted beyond the limit: the client may only ask for the node's status. */
         VISITING,
@@ -371,8 +371,8 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     }
 
     /**
-     * Returns the start of the current timeout. It starts again while the client reads the last messages. Long answers may need more time in
-     * the network, and a client without the whole answer would request it again, forever.
+     * Returns the start of the current timeout. It starts again while the client reads the last messages. Long answers may need more time
+     * in the network. If the node closed the connection too early, the client would request them again, forever.
      */
     long waitingSinceNs(final long nowNs) {
         if (readsLastMessages) {

@@ -3,8 +3,9 @@ package io.balsa.gateway;
 /**
  * The current leader as known to the gateway, and the number of changes so far.
  *
- * <p>A connection may send commands only during the leadership under which it was welcomed. This keeps the commands of a session in order.
- * Otherwise, a node could reject a command because it lost its leadership, regain it, and accept a later command of the same connection.
+ * <p>A connection may send commands only if this node has been the leader without a break since the handshake. This keeps the commands of a
+ * session in order. Otherwise, a node could reject a command because it lost its leadership, regain it, and accept a later command of the
+ * same connection.
  *
  * <p>Threading: the gateway's thread.
  */
@@ -32,7 +33,7 @@ final class Leadership {
         return version;
     }
 
-    /** Returns whether this node is the leader and has been since the connection was welcomed. */
+    /** Returns whether this node is the leader and has been since the handshake of the connection. */
     boolean covers(final GatewayConnection connection) {
         return self && connection.leadershipVersion() == version;
     }

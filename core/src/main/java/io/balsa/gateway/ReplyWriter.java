@@ -23,9 +23,9 @@ import org.agrona.DirectBuffer;
 /**
  * Encodes the messages of the gateway. It collects them per connection and writes each connection with one call at the next flush.
  *
- * <p>If a client leaves too many replies unread, the gateway disconnects it. Waiting would delay other clients, and a dropped reply would
- * leave this one waiting. The client first gets time to read the replies that did fit. It can then reconnect and send its unanswered requests
- * again.
+ * <p>If a client leaves too many replies unread, the gateway disconnects it. The gateway cannot wait, because that would delay other
+ * clients. It cannot drop a reply, because this client would keep waiting for it. The client first gets time to read the replies that did
+ * fit. It can then reconnect and send its unanswered requests again.
  *
  * <p>Threading: the gateway's thread. Ownership: bodies are borrowed and copied.
  */
@@ -185,8 +185,8 @@ final class ReplyWriter {
     }
 
     /**
-     * Sends the members if they have changed since the client got them. The client may need them when this node fails. They travel in a Pong,
-     * because clients of the first release ignore it, but close the connection at an unknown message.
+     * Sends the members if they have changed since the client got them. The client may need them when this node fails. The list is sent in
+     * a Pong. Clients of the first release ignore the body of a Pong, but close the connection at an unknown message.
      */
     void changedMembers(final GatewayConnection connection) {
         if (connection.noteMemberList(addresses.listVersion())) {

@@ -115,7 +115,7 @@ final class RequestDispatcher {
     /**
      * Handles a complete, undamaged frame.
      *
-     * @param frameLength at least {@link io.balsa.codec.ClientFrame#MIN_LENGTH}
+     * @param frameLength length of the frame, at least {@link io.balsa.codec.ClientFrame#MIN_LENGTH}
      */
     Verdict onFrame(
             final GatewayConnection connection,
@@ -279,7 +279,8 @@ final class RequestDispatcher {
             writer.reconnect(connection, leadership.leaderId());
             return Verdict.TAKEN;
         }
-        // This comes before the route changes. Otherwise, another user would get the replies of the session.
+        // Check this before the session is routed to this connection. Otherwise, another user would get the replies of
+        // the session.
         final Decision decision = mayUse(connection, sessionId);
         if (decision == Decision.LATER) {
             return Verdict.BLOCKED;

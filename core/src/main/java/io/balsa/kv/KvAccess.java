@@ -50,7 +50,7 @@ final class KvAccess {
     /**
      * Unwraps the current request if it contains a token, and decides whether it may be executed.
      *
-     * @param certified the user in the client's certificate, who counts if there is no token; may be empty
+     * @param certified the user in the client's certificate; used if there is no token; may be empty
      * @param version the active command version
      * @return {@link KvStatus#OK} or the reason why not
      */
@@ -157,7 +157,7 @@ final class KvAccess {
         response.length(at + KvPassword.SALT_LENGTH + Integer.BYTES);
     }
 
-    /** Replaces the rights, if their version is the expected one. Users with another password must log in again. */
+    /** Replaces the rights, if their version is the expected one. Users whose password has changed must log in again. */
     void change(final ResponseWriter response) {
         if (request.argument() != version()) {
             KvResultWriter.answer(response, KvStatus.MISMATCH, version());

@@ -11,13 +11,13 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A store that reports who changes a key, for {@link io.balsa.backup.LogHistory}. It looks at the key after each command. So it also reports
- * transactions and leases, and never a command that was rejected or repeated.
+ * A store that reports which user changes a key, for {@link io.balsa.backup.LogHistory}. It looks at the key after each command. So it also
+ * reports transactions and leases, and never a command that was rejected or repeated.
  *
  * <p>Threading: one thread.
  */
 public final class KvAudit implements TimedStateMachine {
-    /** What proved who made a change. */
+    /** How the user of a change was identified. */
     public enum Proof {
         /** The client named no user. */
         NONE,
@@ -34,8 +34,8 @@ public final class KvAudit implements TimedStateMachine {
      *
      * @param index log index of the command; 0 for an expiry
      * @param timeMs milliseconds since 1970; 0 if the log has no times yet
-     * @param user empty if there is none
-     * @param sessionId 0 for an expiry
+     * @param user name of the user; empty if there is none
+     * @param sessionId id of the session, 0 for an expiry
      * @param request the command as text
      */
     public record Change(

@@ -97,7 +97,7 @@ final class KvBlockCheck {
         };
     }
 
-    /** A key must not be empty, and a single key has no end. */
+    /** Returns whether the key or range is valid. A key must not be empty, and a single key has no end. */
     private static boolean isKeyOrRange(final DirectBuffer buffer, final int offset) {
         return switch (KvItemLayout.scope(buffer, offset)) {
             case 0 -> KvItemLayout.keyLength(buffer, offset) > 0 && KvItemLayout.endLength(buffer, offset) == 0;

@@ -50,8 +50,9 @@ final class KvChangeReader {
             }
             part = KvChanges.decode(queries.apply(part.next(range, withPrevious)));
             if (part.revision() < unfinished) {
-                // Another node has answered that is behind. A part of a revision must not be handed out, so the caller
-                // reads everything again.
+                // This answer came from another node, which is behind. An incomplete revision must not be returned, so
+                // the caller reads
+                // everything again.
                 return new KvChanges(part.revision(), fromRevision, 0, List.of());
             }
         }

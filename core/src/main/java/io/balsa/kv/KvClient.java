@@ -29,7 +29,7 @@ public final class KvClient implements AutoCloseable {
     private static final int MOST_ATTEMPTS = 100;
 
     private final UnaryOperator<byte[]> commands;
-    /** Ways to read, for each mode. */
+    /** Returns the function that sends queries in a given mode. */
     private final Function<ReadMode, UnaryOperator<byte[]>> readers;
 
     private final ReadMode mode;
@@ -281,9 +281,9 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Forgets all changes before a revision. This revision itself can still be read.
+     * Discards all changes before a revision. This revision itself can still be read.
      *
-     * @throws KvException if the revision is already forgotten or does not exist yet
+     * @throws KvException if the revision is already compacted or does not exist yet
      */
     public void compact(final long toRevision) {
         KvResponses.revision(commands.apply(KvHistory.compact(toRevision)));

@@ -21,7 +21,7 @@ public final class KvDelete implements KvOperation {
         this.range = range;
     }
 
-    /** Creates an operation that deletes all keys of a range, which are at most {@link #MAX_KEYS}. */
+    /** Creates an operation that deletes all keys of a range. The range may contain at most {@link #MAX_KEYS} keys. */
     public static KvDelete of(final KvRange range) {
         return new KvDelete(range);
     }

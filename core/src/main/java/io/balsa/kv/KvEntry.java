@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Ownership: the caller owns the arrays.
  *
- * @param value empty if only keys were requested
+ * @param value the value; empty if only keys were requested
  * @param version log index of the last change
  */
 public record KvEntry(byte[] key, byte[] value, long version) {

@@ -21,8 +21,8 @@ public final class KvException extends RuntimeException {
     }
 
     /**
-     * Returns the oldest revision of the store that the request could have used if the status is {@link KvStatus#COMPACTED}, otherwise the newest
-     * revision, or 0.
+     * Returns a revision of the store, or 0. With {@link KvStatus#COMPACTED}, it is the oldest revision that the request could have used.
+     * Otherwise it is the newest revision.
      */
     public long revision() {
         return revision;

@@ -7,15 +7,16 @@ import java.util.Properties;
  * Gives access to the store for clients that use another protocol. It runs in the process of a node and sends its requests to this
  * node. {@link KvServer} finds the implementation with a {@link java.util.ServiceLoader} and starts it with the node.
  *
- * <p>Settings of the node that begin with {@link #settingsPrefix} belong to the gateway. Without any, it is not started.
+ * <p>Settings of the node that begin with {@link #settingsPrefix} belong to the gateway. If there are no such settings, the gateway is not
+ * started.
  */
 public interface KvGateway {
     /** Returns the first part of the keys of its settings, with the dot at the end. */
     String settingsPrefix();
 
     /**
-     * Returns values for settings of the node that the user has not set. The gateway can need others than the defaults, such as a higher
-     * limit for commands.
+     * Returns values for settings of the node that the user has not set. The gateway may need values other than the defaults, such as a
+     * higher limit for commands.
      *
      * @param settings the settings of the gateway
      * @throws IllegalArgumentException if a setting is unknown or out of range; the message names it

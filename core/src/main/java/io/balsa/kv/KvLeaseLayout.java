@@ -35,7 +35,7 @@ public final class KvLeaseLayout {
     /**
      * Encodes the command that creates a lease. {@link #granted} decodes its response.
      *
-     * @param id 0 to let the store choose one
+     * @param id id of the lease, or 0 to let the store choose one
      * @param ttlMs time to live in milliseconds, 1 to {@link #MAX_TTL_MS}
      */
     public static byte[] grant(final long id, final long ttlMs) {

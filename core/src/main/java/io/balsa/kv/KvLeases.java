@@ -13,14 +13,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates, renews and ends leases. The timer with the id of a lease expires when the lease ends.
+ * Creates, renews and ends leases. Each lease has a timer with the same id, which expires when the lease ends.
  *
- * <p>The time of leases stands still while the cluster has no leader, because no client can renew them then. To notice this, a timer expires each
- * second while there are leases. If it is late, the cluster has lost this time, and all leases are extended by it. The same happens if the
- * clock of a new leader is ahead of the previous one.
+ * <p>Leases are paused while the cluster has no leader, because no client can renew them then. To detect this, a timer (the <em>pulse</em>)
+ * expires each second while there are leases. If the pulse is late, all leases are extended by the delay, which is called <em>lost
+ * time</em>. The same happens if the clock of a new leader is ahead of the previous one.
  *
- * <p>Only the sum of the lost time changes at that moment, because there may be very many leases. When the timer of a lease expires, the lease gets
- * the time that was lost since its last renewal.
+ * <p>There may be very many leases, so only the total lost time is updated at that moment. When the timer of a lease expires, the lease is
+ * extended by the time that was lost since its last renewal.
  *
  * <p>Threading: the state machine's thread.
  */
@@ -115,7 +115,7 @@ final class KvLeases {
         end(response, count);
     }
 
-    /** A timer has expired: the pulse, or that of a lease. */
+    /** Handles an expired timer: the pulse, or the timer of a lease. */
     void expire(final long id, final long expiryMs) {
         final long nowMs = timers().timeMs();
         final long pulseMs = id == PULSE ? expiryMs : timers().expiryMs(PULSE);
@@ -144,13 +144,13 @@ final class KvLeases {
         }
     }
 
-    /** Returns the time that the cluster has lost while there were leases. */
+    /** Returns the total time for which leases were paused. */
     private long lostMs() {
         store.system().seek(LOST, 0, LOST.capacity());
         return store.system().version();
     }
 
-    /** Returns the time that was lost since the end of a lease was set. */
+    /** Returns how long a lease was paused since its timer was set. */
     private long missingMs(final long id) {
         return lostMs() - leases.lostMs(id);
     }
@@ -216,7 +216,7 @@ final class KvLeases {
         return Objects.requireNonNull(timers);
     }
 
-    /** Returns when a lease ends that is created or renewed now. */
+    /** Returns the end time of a lease that is created or renewed now. */
     private long endMs(final long ttlMs) {
         return timers().timeMs() + ttlMs + TIME_STEP_MS;
     }

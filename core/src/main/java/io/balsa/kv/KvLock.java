@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * and then waits until all older ones are gone. If a client disappears, its lease ends and its key is deleted. Locks of etcd work in the same
  * way.
  *
- * <p>A client can lose a lock without noticing it at once, for example during a long pause of its process. So whatever the lock protects must
- * check its {@link #token}. For keys of this store, add {@link #isHeld} to each transaction.
+ * <p>A client can lose a lock without noticing it at once, for example during a long pause of its process. So the resource that the lock
+ * protects must check the {@link #token}. For keys of this store, add {@link #isHeld} to each transaction.
  *
  * <p>Threading: any thread.
  */
@@ -89,7 +89,7 @@ public final class KvLock implements AutoCloseable {
         }
     }
 
-    /** Ends a wait at the first change of a key. */
+    /** Wakes the waiting thread at the first change of a key. */
     private record Wakeup(CountDownLatch latch) implements KvWatcher {
         @Override
         public boolean onChanges(final List<KvChange> changes, final long revision) {

@@ -40,8 +40,8 @@ public final class KvLockKeys {
     }
 
     /**
-     * Returns a read of the key directly before that of a client. The client waits until this key is deleted, and then reads again. It holds the lock
-     * if there is no such key. A release thus wakes one client.
+     * Returns the read that finds the previous client in the queue. The client waits until this key is deleted, and then reads again. It
+     * holds the lock if there is no such key. A release thus wakes one client.
      *
      * @param token create revision of the client's key
      */

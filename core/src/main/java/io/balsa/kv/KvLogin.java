@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Proves who a client is. After a login, each request contains a token, see {@link #asUser}.
+ * Authenticates a client. After a login, each request contains a token, see {@link #asUser}.
  *
  * <pre>
  *   request      value                         response after its header

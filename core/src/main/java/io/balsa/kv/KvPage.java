@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One page of a scan.
  *
- * @param entries in key order
+ * @param entries the entries, in key order
  * @param next key to pass as {@code after} for the next page; null if there are no more entries
  */
 public record KvPage(List<KvEntry> entries, byte @Nullable [] next) {}

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Reads all records of a {@link KvRead}, even if they need several responses. All parts are read at the same revision, so the result shows one
  * moment.
  *
- * <p>This class only creates the queries. The caller sends them, and may block or not: it passes the response of each {@link #nextQuery} to
- * {@link #onResponse}, until there is none.
+ * <p>This class only creates the queries. The caller sends them, synchronously or asynchronously. It passes each response to
+ * {@link #onResponse}, until {@link #nextQuery} returns null.
  *
  * <p>Threading: one thread at a time.
  */
@@ -90,7 +90,7 @@ public final class KvPagedRead {
      * Reads all records, and waits for them.
      *
      * @param queries executes a query and waits for the response
-     * @throws KvException with {@link KvStatus#COMPACTED} if the revision is forgotten, or the store changes faster than it can be read
+     * @throws KvException with {@link KvStatus#COMPACTED} if the revision was compacted, or the store changes faster than it can be read
      */
     static KvRecords run(final KvRead read, final UnaryOperator<byte[]> queries) {
         for (int attempt = 1; ; attempt++) {
@@ -122,7 +122,7 @@ public final class KvPagedRead {
         records.addAll(part.records());
         hasMore = part.hasMore();
         isCut = part.isCut();
-        // Only the last record of a response can have a part of its value.
+        // Only the last record of a response can have an incomplete value.
         isValueCut = read.hasValues() && !part.records().isEmpty() && !isWhole(records.get(records.size() - 1));
     }
 

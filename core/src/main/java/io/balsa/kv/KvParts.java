@@ -13,7 +13,7 @@ final class KvParts {
     final KvAccess access;
     final KvOperations operations;
 
-    /** @param timers null until the node has provided them */
+    /** @param timers timers of the node; null until the node has provided them */
     KvParts(final KvRequest request, final @Nullable Timers timers) {
         final KvReads reads = new KvReads(store);
         transactions = new KvTransactions(store, reads, new KvResultWriter());

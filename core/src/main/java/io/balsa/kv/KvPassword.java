@@ -7,7 +7,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * What the store knows about a password: not the password, but a way to check it.
+ * The data with which the store checks a password. It does not contain the password itself.
  *
  * <p>A client derives a key from the password, which takes long on purpose, and sends this key. The store only computes a short hash of it. So
  * a login costs the nodes almost nothing. As with a password itself, the connection must be encrypted.
@@ -26,7 +26,7 @@ public record KvPassword(byte[] salt, int iterations, byte[] verifier) {
 
     static final int DEFAULT_ITERATIONS = 100_000;
 
-    /** Creates what the store needs to check this password later. Takes about a tenth of a second. */
+    /** Creates the data for checking this password later. Takes about a tenth of a second. */
     public static KvPassword of(final String password) {
         final byte[] salt = new byte[SALT_LENGTH];
         new SecureRandom().nextBytes(salt);

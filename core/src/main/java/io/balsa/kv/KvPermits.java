@@ -76,7 +76,7 @@ final class KvPermits {
         final KvRange range = range(item);
         final boolean isWrite = kind != KvItemLayout.READ;
         final boolean isRead = !isWrite || item.has(KvItemLayout.WITH_PREVIOUS);
-        // The end of the lease deletes the other keys of the lease, too.
+        // When the lease ends, its other keys are deleted, too.
         return (!isWrite || rights.allows(user, range, true))
                 && (!isRead || rights.allows(user, range, false))
                 && (kind != KvItemLayout.PUT || ownsLease(rights, user, item.number(), true));

@@ -51,7 +51,7 @@ public final class KvRead implements KvOperation {
         return this;
     }
 
-    /** Sorts the records. Equal ones are in the order of their keys. */
+    /** Sorts the records. Records that compare equal are in the order of their keys. */
     public KvRead sortedBy(final KvSort sort, final boolean isDescending) {
         order = sort.ordinal() | (isDescending ? KvItemLayout.DESCENDING : 0);
         return this;
@@ -117,7 +117,7 @@ public final class KvRead implements KvOperation {
         final KvRead rest = new KvRead(range);
         System.arraycopy(options, 0, rest.options, 0, OPTIONS);
         if (options[LIMIT] > 0) {
-            // The rest is never 0, because a result with all requested records is not cut.
+            // The remaining limit is never 0, because a result with all requested records needs no further part.
             rest.options[LIMIT] -= records.size();
         }
         rest.flags = flags;

@@ -31,7 +31,10 @@ final class KvReads {
         return revision > 0 && revision < store.compactedRevision() ? KvStatus.COMPACTED : KvStatus.OK;
     }
 
-    /** Answers with a status and the newest revision; or with the oldest one that can be read, if the request was about an older one. */
+    /**
+     * Answers with a status and the newest revision. If the requested revision was compacted, answers with the oldest readable revision
+     * instead.
+     */
     void answer(final ResponseWriter response, final KvStatus status) {
         final boolean isCompacted = status == KvStatus.COMPACTED;
         KvResultWriter.answer(response, status, isCompacted ? store.compactedRevision() : store.revision());

@@ -11,8 +11,8 @@ import org.agrona.DirectBuffer;
  * @param count for a read, the number of keys in the range, whatever its limit and bounds, or 0 if the read continues after a key; for a delete,
  *     the number of deleted keys
  * @param hasMore whether the limit of the read has omitted records
- * @param isCut whether the response had no space for all records. To get the others, read again after the last key, see {@link KvRead}. Records
- *     that a transaction has changed are at the revision before it
+ * @param isCut whether the response had no space for all records. To get the others, read again after the last key, see {@link KvRead}. To
+ *     get the previous records of a transaction, read at the revision before it
  * @param records the records that were read; for a put or a delete, the previous ones if they were requested
  */
 public record KvRecords(long revision, long count, boolean hasMore, boolean isCut, List<KvRecord> records)

@@ -53,7 +53,8 @@ public final class KvRenewal implements AutoCloseable {
     }
 
     private void renew() {
-        // The time of the request counts: the cluster may have renewed the lease long before the response arrives.
+        // Measure from the time of the request, because the cluster may have renewed the lease long before the response
+        // arrives.
         final long startNs = System.nanoTime();
         try {
             if (client.renewLease(leaseId)) {

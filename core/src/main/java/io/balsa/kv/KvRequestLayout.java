@@ -82,7 +82,7 @@ public final class KvRequestLayout {
     public static final int DELETE_IF_VALUE = 7;
     /** Executes operations together, depending on conditions. */
     public static final int TRANSACTION = 8;
-    /** Forgets old revisions. */
+    /** Discards old revisions. */
     public static final int COMPACT = 9;
     /** Sets how much history the store keeps. */
     public static final int LIMIT_HISTORY = 10;
@@ -110,7 +110,7 @@ public final class KvRequestLayout {
     public static final int LEASES = 21;
     /** Returns the changes since a revision. */
     public static final int CHANGES = 22;
-    /** Returns what a client needs to log in. */
+    /** Returns the salt of a user, which a client needs to log in. */
     public static final int SALT = 23;
     /** Returns the users and their rights. */
     public static final int RIGHTS = 24;
@@ -140,8 +140,8 @@ public final class KvRequestLayout {
     private KvRequestLayout() {}
 
     /**
-     * Returns the first version of the store's commands that has an operation. This includes queries, because a client can send one as a command.
-     * Releases that do not know an operation do not check its contents.
+     * Returns the command version that introduced an operation. This includes queries, because a client can send one as a command. Releases
+     * that do not know an operation do not check its contents.
      */
     static int sinceVersion(final int operation) {
         return switch (operation) {

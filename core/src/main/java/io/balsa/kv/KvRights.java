@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable. The maps are in the order of names.
  *
  * @param isEnabled whether each request needs a user; at first, every client may do everything
- * @param users by name
+ * @param users the users, by name
  * @param roles permissions of each role, by its name
  */
 public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, List<Permission>> roles) {
@@ -27,7 +27,7 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
     /**
      * A user.
      *
-     * @param password null if the user cannot log in with a password
+     * @param password data to check the password; null if the user cannot log in with a password
      * @param roles names of the roles
      */
     public record User(@Nullable KvPassword password, List<String> roles) {

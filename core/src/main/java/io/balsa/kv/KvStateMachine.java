@@ -109,10 +109,10 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     /**
-     * {@inheritDoc} Rejects a command if {@code -XX:MaxDirectMemorySize} leaves no room for it and for the commands still to be
-     * applied. Deletes need memory only for their history. They are rejected later than puts, and never if the history is short. Compactions are
-     * always accepted, and logins, which may be necessary for them. To make room, compact the history, remove keys, or restart the node with a
-     * higher limit.
+     * {@inheritDoc} Rejects a command if {@code -XX:MaxDirectMemorySize} leaves no room for it and for the commands still to be applied.
+     * Deletes need memory only for their history. They can still be accepted when puts are rejected, and they are always accepted if the
+     * history is short. Compactions are always accepted. So are logins, because a compaction may need one. To make room, compact the
+     * history, remove keys, or restart the node with a higher limit.
      */
     @Override
     public boolean canTake(final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
@@ -144,7 +144,8 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     private boolean hasRoom(final long commandBytes) {
-        // If the store is full, no command may follow that would release the memory of forgotten changes.
+        // Release the memory of compacted changes now. If the store is full, there may be no later command that does
+        // this.
         parts.store.release();
         return room.isFor(parts.store.current(), commandBytes);
     }
@@ -187,7 +188,7 @@ public final class KvStateMachine implements TimedStateMachine {
         checkAdministrator("", credentials);
     }
 
-    /** {@inheritDoc} The user counts only without credentials. */
+    /** {@inheritDoc} The user is checked only if there are no credentials. */
     @Override
     public void checkAdministrator(final String user, final byte[] credentials) {
         parts.access.checkAdministrator(user, credentials, timers == null ? 0 : timers.timeMs());
@@ -214,8 +215,8 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     /**
-     * Sets what to call when there is a new revision. It gets the newest one, once for several changes. The apply thread calls it, so it must be
-     * fast. A local query that starts afterwards sees this revision.
+     * Sets the listener for new revisions. It gets the newest revision, and one call can cover several changes. The apply thread calls it,
+     * so it must be fast. A local query that starts afterwards sees this revision.
      */
     public void listen(final LongConsumer listener) {
         revisionListener = listener;
@@ -247,8 +248,8 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     /**
-     * {@inheritDoc} This one covers revisions, and the number and the versions of the keys, but not the bytes of keys and values. To change it,
-     * increase {@link KvRequestLayout#COMMAND_VERSION}.
+     * {@inheritDoc} This hash covers revisions, and the number and the versions of the keys, but not the bytes of keys and values. To
+     * change it, increase {@link KvRequestLayout#COMMAND_VERSION}.
      */
     @Override
     public long quickHash() {

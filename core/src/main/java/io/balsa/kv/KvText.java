@@ -8,7 +8,7 @@ import java.nio.charset.CodingErrorAction;
 import java.util.HexFormat;
 import org.agrona.DirectBuffer;
 
-/** Shows keys, values and requests to people. */
+/** Formats keys, values and requests as readable text. */
 public final class KvText {
     private static final int SHOWN_LENGTH = 48;
 
@@ -58,7 +58,7 @@ public final class KvText {
         };
     }
 
-    /** Returns the name of a user without characters that could forge a line. */
+    /** Returns the name of a user without control characters, so that it cannot fake a line of output. */
     public static String name(final String user) {
         return user.replaceAll("\\p{Cc}", "?");
     }

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import org.agrona.DirectBuffer;
 
 /**
- * Shows a transaction to people. {@link KvBlockCheck} has checked it.
+ * Formats a transaction as readable text. {@link KvBlockCheck} must have accepted the transaction.
  *
  * <p>Threading: one owner. Ownership: the buffer is borrowed for the call.
  */

@@ -27,13 +27,13 @@ final class KvUserSession {
         token = KvLogin.token(commands, queries, name, password);
     }
 
-    /** Returns the way for commands, with the rights of the user. */
+    /** Returns a function that sends commands with the rights of the user. */
     UnaryOperator<byte[]> commands() {
         return through(commands);
     }
 
     /**
-     * Returns a way to read, with the rights of the user.
+     * Returns a function that sends queries with the rights of the user.
      *
      * @param way sends a query. If its node is behind and does not know the login yet, the query is repeated as a linearizable one
      */

@@ -107,7 +107,7 @@ public final class KvUsers {
     /**
      * Sets the password of a user, who keeps the current roles. Creates a missing user without roles.
      *
-     * @param password null for a user who cannot log in, and needs a certificate
+     * @param password the new password; null for a user who cannot log in, and needs a certificate
      */
     public void setPassword(final String name, final @Nullable String password) {
         final KvPassword hashed = password == null ? null : hash(name, password);

@@ -40,7 +40,7 @@ public final class KvWatchHub implements AutoCloseable {
     private final Set<KvWatch> behind = new LinkedHashSet<>();
     /** Whether watchers that are up to date get their changes from a common query. */
     private boolean isShared = true;
-    /** First revision that is not handed out to the watchers that are up to date. */
+    /** Next revision for the watchers that are up to date. */
     private volatile long nextRevision;
 
     /** Set before the hub reads changes, so each later change causes a wake-up. */
@@ -89,7 +89,7 @@ public final class KvWatchHub implements AutoCloseable {
         LockSupport.unpark(thread);
     }
 
-    /** Returns the revision up to which all changes are handed out to the watchers that are up to date. */
+    /** Returns the last revision that was delivered to the watchers that are up to date. */
     long revision() {
         return nextRevision - 1;
     }
@@ -187,7 +187,7 @@ public final class KvWatchHub implements AutoCloseable {
             try {
                 hasWorked |= !watches.isEmpty() && catchUp(watches);
             } catch (final KvException e) {
-                // The others continue. These do, too, as soon as their user has the rights.
+                // The other watchers continue. The rejected ones continue as soon as their user has the rights.
                 LOG.log(System.Logger.Level.DEBUG, "the store rejects a watch; trying again", e);
             }
         }

@@ -25,7 +25,7 @@ final class KvWatchIndex {
     private final NavigableMap<byte[], List<KvWatchGroup>> segments = new TreeMap<>(Arrays::compareUnsigned);
 
     private int previousWanted;
-    /** The smallest range that contains those of all watches; null if it must be computed again. */
+    /** The smallest range that contains all watched ranges; null if it must be computed again. */
     private @Nullable KvRange hull;
 
     KvWatchIndex() {
@@ -45,7 +45,7 @@ final class KvWatchIndex {
         return previousWanted > 0;
     }
 
-    /** Returns the smallest range that contains those of all watches. There must be one. */
+    /** Returns the smallest range that contains all watched ranges. There must be at least one watch. */
     KvRange hull() {
         if (hull == null) {
             hull = computeHull();

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  */
 final class StoreRoom {
     private static final System.Logger LOG = System.getLogger("io.balsa.kv");
-    /** Entries can take up to this many times the bytes of their commands, because a page is half empty after a split. */
+    /** Maximum ratio between the memory of entries and the length of their commands. A page is half empty after a split. */
     private static final int MOST_GROWTH = 2;
 
     private static final int RESERVED_SHARE = 16;
@@ -61,9 +61,9 @@ final class StoreRoom {
 
     /**
      * Returns whether there is room for the history of deletes with this total length. They may use half of the reserve, so the store still
-     * accepts them when it rejects puts. The other half remains for leases that end, because this cannot be rejected.
+     * accepts them when it rejects puts. The other half remains for expiring leases, because an expiry cannot be rejected.
      *
-     * <p>A short history may always grow. So after a compaction, keys can be deleted even if the other keys need more memory than there is.
+     * <p>A short history may always grow. So after a compaction, deletes are accepted even if the store is above its memory limit.
      */
     boolean isForHistoryOfDeletes(final BPlusTree store, final long historyBytes, final long commandBytes) {
         return historyBytes <= reservedBytes / 4 || MOST_GROWTH * commandBytes <= room(store, reservedBytes / 2);

@@ -27,9 +27,9 @@
  *   tools/           scripts/cluster, scripts/log and scripts/backup, and the main class of a node
  * </pre>
  *
- * <p>A write is acknowledged after a majority stored it, as its sync policy requires, and the leader applied it. By default, a read is
- * linearizable. A scan is read in pages, so it may mix older and newer entries. The version of a key is the log index of its last change. A
- * client can make any read-modify-write safe by comparing the version.
+ * <p>A write is acknowledged after a majority has stored it and the leader has applied it. The sync policy decides when it counts as
+ * stored. By default, a read is linearizable. A scan is read in pages, so it may mix older and newer entries. The version of a key is the
+ * log index of its last change. A client can make any read-modify-write safe by comparing the version.
  *
  * <p>Each transaction that changes something also has a revision: 2 for the first one, 3 for the second, and so on. The store can keep earlier
  * revisions, which clients can read. Revisions begin with command version 2. Until all members of a cluster know it, the store behaves like that

@@ -7,11 +7,14 @@ import java.util.regex.Pattern;
  * The address of a port of a member.
  *
  * @param host name or address; an IPv6 address is written in brackets
- * @param port 1 to 65535
+ * @param port the port, 1 to 65535
  */
 public record MemberAddress(String host, int port) {
     private static final int MAX_PORT = 65_535;
-    /** Matches characters of no host. They are in a URL, in a member as in a node's settings, or between two addresses. */
+    /**
+     * Matches characters that cannot be in a host name. They show that the text is a URL, an entry of the setting {@code members}, or
+     * several addresses.
+     */
     private static final Pattern OF_NO_HOST = Pattern.compile("[\\s;=/]");
 
     /** Matches the form of a node's settings, which has two ports. */

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * then delay requests that another member could serve, and a leader would lose its leadership.
  *
  * <p>Java remembers the address of a name for 30 seconds, and only the application may change that. But a member may come back with a new
- * address. So after a failed connection, this class asks for the name in another spelling, which Java does not know yet. The spelling changes
- * once per second, to limit the load of the name server.
+ * address. So after a failed connection, this class changes the upper and lower case of the name (its <em>spelling</em>), which bypasses
+ * Java's cache. The spelling changes once per second, to limit the load of the name server.
  *
  * <p>Threading: one owner; the other threads notify it of results.
  */
@@ -33,7 +33,7 @@ public final class MemberLookup {
     /**
      * Creates a lookup.
      *
-     * @param resolver may block
+     * @param resolver resolves a name; may block
      * @param onDone called by another thread when a result may be available
      */
     public MemberLookup(final Function<MemberAddress, InetSocketAddress> resolver, final Runnable onDone) {
@@ -61,7 +61,7 @@ public final class MemberLookup {
         return lookup.join();
     }
 
-    /** A connection to a member has failed. Its next address must be a new one if there is one. */
+    /** A connection to a member has failed. The next lookup must bypass the cache, because the member may have a new address. */
     public void onFailed(final MemberAddress member, final long nowNs) {
         if (!member.isNumeric()) {
             final long second = TimeUnit.NANOSECONDS.toSeconds(nowNs);
@@ -90,7 +90,7 @@ public final class MemberLookup {
         return lookup;
     }
 
-    /** Not every system ignores the case of names in its hosts file, so the normal spelling is tried as well. */
+    /** Resolves a name. Not every system ignores the case of names in its hosts file, so the normal spelling is tried as well. */
     private InetSocketAddress resolve(final MemberAddress member, final MemberAddress spelled) {
         final InetSocketAddress found = resolver.apply(spelled);
         return found.isUnresolved() && !spelled.equals(member) ? resolver.apply(member) : found;

@@ -39,7 +39,7 @@ public abstract class SocketBuffer {
         }
     }
 
-    /** Sets whether the frames have checksums. They have by default. */
+    /** Sets whether the frames have checksums. By default, they do. */
     public void useChecksums(final boolean areUsed) {
         hasChecksums = areUsed;
     }

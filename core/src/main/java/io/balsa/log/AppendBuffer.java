@@ -33,14 +33,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  *       only at the end of the last segment that has a header.
  * </ul>
  *
- * <p>The active segment is pinned, and the previous one until all its entries are durable. After that, its file can be reused, even if the log
- * has no room for another one.
+ * <p>The active segment is pinned. The previous segment stays pinned until all its entries are durable. After that, its file can be reused,
+ * even if the log has no room for another one.
  *
  * <p>The monitor is held during a write and, at the start of a segment, during two syncs. Only other syncs and an appender with full memory
  * wait for it. It is never held while entries are synced.
  */
 final class AppendBuffer {
-    /** Copying this many bytes takes about as long as waking a thread. */
+    /** Maximum length of a short write. Copying this many bytes takes about as long as waking a thread. */
     private static final int SHORT_WRITE_BYTES = 64 << 10;
 
     private static final VarHandle END;

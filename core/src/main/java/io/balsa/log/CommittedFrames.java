@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Unlike a {@link LogCursor}, it pins no segment, and has a file open only during a call. So the log can reuse its files, be replaced or be
  * closed at any time, and an error here does not stop it.
  *
- * <p>The caller must know that an entry is applied before it asks for it. In the other order, it could get an entry that was never committed,
- * and that another leader or a snapshot has replaced in the meantime.
+ * <p>The caller must know that an entry is applied before it asks for it. Otherwise, it could get an uncommitted entry that another leader
+ * or a snapshot replaces later.
  *
  * <p>Threading: one owner, on any thread. Ownership: the frames are borrowed until the next {@link #read}.
  */

@@ -18,7 +18,7 @@ final class EmptyLog {
     /**
      * Creates the manifest and the first, empty segment of a new log.
      *
-     * @param directory created if it is missing, otherwise emptied
+     * @param directory directory of the log; created if it is missing, otherwise emptied
      * @throws StorageException if the log cannot be created, for example because the disk is full
      */
     static void makeLog(final Disk disk, final Path directory, final StorageIdentity identity, final LogConfig config) {

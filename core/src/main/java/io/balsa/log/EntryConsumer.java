@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 @FunctionalInterface
 public interface EntryConsumer {
     /**
-     * A complete entry.
+     * Receives a complete entry.
      *
      * @param type an {@link io.balsa.codec.EntryType} code
      * @param frameOffset offset of its frame in {@code buffer}, which holds the file and is borrowed for the call

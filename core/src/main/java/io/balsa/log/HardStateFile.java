@@ -144,7 +144,7 @@ public final class HardStateFile implements AutoCloseable {
     /**
      * Stores a state in memory; {@link #force} makes it durable.
      *
-     * @param newTerm not below the stored term
+     * @param newTerm the term, not below the stored term
      * @param newVotedFor node id, 0 for none; a vote cannot change within a term
      */
     public void store(final long newTerm, final int newVotedFor) {

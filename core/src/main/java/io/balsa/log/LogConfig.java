@@ -18,7 +18,7 @@ public record LogConfig(int segmentBytes, int bufferBytes, int maxMappedSegments
     public static final int MAX_SEGMENT_BYTES = 1 << 30;
     /** Smallest append buffer. */
     public static final int MIN_BUFFER_BYTES = 4 * 1024;
-    /** The active segment, the previous one, the spare and one for a reader. */
+    /** Minimum number of mapped segments: the active one, the previous one, the spare, and one for a reader. */
     public static final int MIN_MAPPED_SEGMENTS = 4;
     /** Default size of a segment: 64 MiB. */
     public static final int DEFAULT_SEGMENT_BYTES = 64 << 20;

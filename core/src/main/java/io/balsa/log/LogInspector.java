@@ -37,7 +37,7 @@ public final class LogInspector {
     private final List<SegmentReport> reports = new ArrayList<>();
 
     private @Nullable String manifestDamage;
-    /** Determines where the log may begin if the manifest does not; otherwise null. */
+    /** The snapshot that determines where the log may begin; null if the manifest determines that. */
     private @Nullable NewestSnapshot snapshot;
 
     private boolean baseKnown;
@@ -85,7 +85,9 @@ public final class LogInspector {
         return new LogInspector(disk, directory, identity, progress).inspect(newestSnapshot);
     }
 
-    /** Inspects a damaged log. Ignores damage if the newest snapshot contains all entries up to it: the log can then begin after it. */
+    /**
+     * Inspects a damaged log. Ignores damage if the newest snapshot covers the damaged entries. The log can then begin after the damage.
+     */
     static LogInspection inspectBehind(
             final NewestSnapshot snapshot, final Disk disk, final Path directory, final StorageIdentity identity) {
         final LogInspector inspector = new LogInspector(disk, directory, identity, bytes -> {});
@@ -106,7 +108,7 @@ public final class LogInspector {
     /**
      * Returns the segments with the entries from an index on, in order. Reads only the header of each, unless the manifest is lost.
      *
-     * @param fromIndex at least 1
+     * @param fromIndex first wanted index, at least 1
      * @param newestSnapshot called if the manifest is lost
      */
     public static List<Path> segmentsFrom(
@@ -385,8 +387,8 @@ public final class LogInspector {
     }
 
     /**
-     * Lets the log begin with a segment that does not continue those before it, if the newest snapshot contains all entries up to there. The
-     * earlier segments may belong to a log that a snapshot has replaced. Or their files were being prepared for reuse, or damage made a
+     * Finds the first segment of the log. A segment after a gap can be the first one if the newest snapshot contains all earlier entries.
+     * The earlier segments may belong to a log that a snapshot has replaced. Or their files were being prepared for reuse, or damage made a
      * harmless gap. If there is no such segment and no manifest, the log begins with the first segment that has a header.
      */
     private void findBegin(final SegmentHeader header, final NewestSnapshot newest) {

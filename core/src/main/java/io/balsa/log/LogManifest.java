@@ -22,19 +22,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The manifest of the log, in the file {@code marker}. It records which segments belong to the log and how many entries are known to be durable.
  *
- * <p>The manifest stores three facts that the segments themselves cannot tell:
+ * <p>The manifest stores three facts that are not in the segments themselves:
  *
  * <ul>
  *   <li>The start of the log. So removing a prefix, or replacing the log after a snapshot, is one durable step, no matter how many files it
  *       deletes.
- *   <li>The last segment that was created. So a missing one is noticed.
+ *   <li>The last segment that was created. So recovery notices if that segment is missing.
  *   <li>The last entry that a sync has covered. So recovery can distinguish a torn tail, which is after that entry, from damage.
  * </ul>
  *
- * <p>The first two are synced on each change, to both slots of a {@link TwoSlotFile}. The third changes with every sync. After the sync,
- * and before it is reported to anyone, a word in the file is set to the increase since the slots were written. So the value is exact after
- * the end of the process. After a power cut, it is the value of the last synced change or {@link #checkpoint}, about a second old. For
- * later entries, recovery uses {@link TornTail}. The value is never too high: before entries are removed, it is lowered and synced.
+ * <p>The first two are synced on each change, to both slots of a {@link TwoSlotFile}. The third changes with every sync. It is stored in a
+ * separate word of the file, as the difference to the value in the slots. The word is set after each sync, before the sync is reported. So
+ * the value is exact after the end of the process. After a power cut, it is the value of the last synced change or {@link #checkpoint},
+ * about a second old. For later entries, recovery uses {@link TornTail}. The value is never too high: before entries are removed, it is
+ * lowered and synced.
  *
  * <pre>
  *   word    high half: CRC32C of the slots' sequence and the index    low half: the index, less the slots'

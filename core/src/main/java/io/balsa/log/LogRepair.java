@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Repairs a damaged log by cutting it before its first damaged entry. The node can then start and get the missing entries from the others.
  *
  * <p>The damage may be outside of the entries: in free room, or in bytes that are zero anyway. Such a segment keeps all its entries, and
- * the log continues after it. The log can instead begin with the first segment after the damage. For this, the newest snapshot must contain
- * all earlier entries. No entry is then lost.
+ * the log continues after it. If the newest snapshot contains the damaged entries and all earlier ones, the log begins with the first
+ * segment after the damage. No entry is then lost.
  *
  * <p>Lost entries may have been acknowledged, and other nodes may rely on them. So the directory is marked first, see
  * {@link IndexMark#CATCH_UP}. The node votes only after it has again reached the highest index that it may have acknowledged. The repair
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Write the mark, unless no entry is lost.
- *   <li>Copy the damaged segments to {@code log/damaged-n}. Also move the segments that the log loses to that place, from the last to the first.
+ *   <li>Copy the damaged segments to {@code log/damaged-n}. Also move the removed segments there, from the last to the first.
  *   <li>Replace each damaged segment with a new file that has the remaining entries, or is empty. Then update the manifest.
  * </ol>
  *
@@ -192,7 +192,8 @@ public final class LogRepair {
             final FoundDamage damage = segment.damage();
             if (damage != null && !damage.repairable()) {
                 throw new StorageException(
-                        "log is not repaired, since a file was not damaged but belongs elsewhere: " + damage.found());
+                        "log not repaired, because an intact file belongs to another node or version: "
+                                + damage.found());
             }
         }
     }

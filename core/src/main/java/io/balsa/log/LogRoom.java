@@ -20,7 +20,8 @@ final class LogRoom {
     private static final int RESERVED_PART = 64;
 
     /**
-     * Free space kept on a disk that needs some for each write: several times the default append buffer, plus the small files of the node.
+     * Free space that is reserved on a copy-on-write file system: several times the default append buffer, plus the small files of the
+     * node.
      */
     static final long LEAST_BYTES_TO_OVERWRITE = 32 << 20;
 

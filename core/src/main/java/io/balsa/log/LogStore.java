@@ -28,10 +28,10 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Returns the lowest index for which the log up to another index fits a number of bytes. Whole files count. The file with the other
-     * index is always included.
+     * Returns the first index of the longest range that ends at a given index and fits into the given number of bytes. The size is counted
+     * in whole files. The file with the given index is always included.
      *
-     * @param untilIndex at most {@code lastIndex() + 1}
+     * @param untilIndex last index of the range, at most {@code lastIndex() + 1}
      */
     long firstIndexWithin(long bytes, long untilIndex);
 
@@ -41,7 +41,7 @@ public interface LogStore extends AutoCloseable {
     /**
      * Appends an entry, with its header and checksum.
      *
-     * @param index must be {@code lastIndex() + 1}
+     * @param index index of the entry, which must be {@code lastIndex() + 1}
      * @param term term of the entry, not below that of the last entry
      * @param type an {@link io.balsa.codec.EntryType} code
      * @param length length of the payload in bytes, 0 to {@link #maxPayloadLength()}
@@ -69,7 +69,7 @@ public interface LogStore extends AutoCloseable {
      * <p>{@link #firstIndex()} changes at once. {@link #prepare} deletes the files and makes the change durable, step by step. So after a
      * crash, the log may start earlier again.
      *
-     * @param firstIndexToKeep at most {@code lastIndex() + 1}; cursors read only from here on
+     * @param firstIndexToKeep first index that is still needed, at most {@code lastIndex() + 1}; cursors read only from here on
      * @return {@link #firstIndex()}, which is at most {@code firstIndexToKeep} unless it was already higher
      */
     long compactPrefix(long firstIndexToKeep);
@@ -78,8 +78,8 @@ public interface LogStore extends AutoCloseable {
      * Removes all entries. The log is then empty and continues after the last entry of a snapshot. The snapshot must be durable; the log
      * ends before that entry or differs from it.
      *
-     * <p>The change is durable when the method returns. After an earlier crash, the log is unchanged. The method blocks until the disk has
-     * written the change. No cursor may be used meanwhile, and afterwards each must first {@link LogCursor#seek}.
+     * <p>The change is durable when the method returns. If the node crashes before that, the log is unchanged. The method blocks until the
+     * disk has written the change. No cursor may be used meanwhile, and afterwards each must first {@link LogCursor#seek}.
      *
      * @param index index of the last entry in the snapshot, at least 1 and {@link #baseIndex()}, because removed entries were committed
      * @param term term of that entry, at least 1
@@ -90,7 +90,7 @@ public interface LogStore extends AutoCloseable {
      * Sets {@code range} to as many complete frames as are contiguous in memory, starting with {@code fromIndex}. Frames that are read from
      * a file are verified.
      *
-     * @param maxEntries at least 1
+     * @param maxEntries maximum number of entries, at least 1
      * @param maxBytes limit for the range; the first frame is included even if it is larger
      * @return number of entries in the range, at least 1
      * @throws StorageException if an entry is damaged
@@ -105,7 +105,7 @@ public interface LogStore extends AutoCloseable {
 
     /**
      * Writes every entry appended before this call to the operating system. The entries then survive the end of the process, but not a
-     * power cut. A store without this distinction syncs them.
+     * power cut. An implementation may also sync them.
      */
     default void flush() {
         force();
@@ -156,7 +156,7 @@ public interface LogStore extends AutoCloseable {
      */
     default void limitNewFiles(final LongSupplier mostBytes) {}
 
-    /** Sets whether the log keeps the files of deleted entries for new ones, as it does at first. Otherwise it deletes them soon. Any thread. */
+    /** Sets whether the log reuses the files of deleted entries, which is the default. Otherwise it deletes them soon. Any thread. */
     default void reuseFiles(final boolean reuse) {}
 
     /** Returns whether there is room for {@link #reset}. Appender only; may create a file. */

@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
  * still succeed.
  */
 public final class LogSyncAgent implements Agent {
-    /** Most concurrent syncs. In measurements, no disk was faster with a third one. */
+    /** Maximum number of concurrent syncs. In measurements, no disk was faster with a third one. */
     public static final int MOST_THREADS = 2;
-    /** Limit for a normal sync. Disks usually need a tenth of this, and many commands wait for one sync. */
+    /** A sync that takes longer counts as slow. Disks usually need a tenth of this time. */
     public static final long SLOW_SYNC_NS = 10_000_000L;
 
     /** Limit for a write on the consensus thread. If the last write took longer, the operating system may be waiting for the disk. */
@@ -91,7 +91,7 @@ public final class LogSyncAgent implements Agent {
     /**
      * Requests a sync of everything stored and appended so far; {@link #wake} starts it. Consensus thread.
      *
-     * @param sequence must be higher than in every earlier request
+     * @param sequence number of the request, which must be higher than in every earlier request
      */
     public void request(final long sequence) {
         requestedSequence = sequence;

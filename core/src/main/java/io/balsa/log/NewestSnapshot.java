@@ -31,12 +31,12 @@ public record NewestSnapshot(long index, long term) {
      * case, the snapshot was received from another node, and the node stopped before it replaced the log.
      *
      * @param log just opened
-     * @param dataDirectory for the message
+     * @param dataDirectory the data directory, only for the message
      * @throws StorageException if the log begins too late
      */
     public void join(final SegmentedLog log, final Path dataDirectory) {
         if (!reaches(log.baseIndex())) {
-            throw new StorageException("snapshot and log do not meet: directory=" + dataDirectory
+            throw new StorageException("gap between the snapshot and the log: directory=" + dataDirectory
                     + ", log begins after=" + log.baseIndex() + ", newest snapshot holds up to=" + index
                     + "; a snapshot is missing, put it back, or replace this node");
         }

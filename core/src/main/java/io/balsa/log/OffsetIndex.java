@@ -84,7 +84,7 @@ final class OffsetIndex {
         return (int) slots.getLong(slot * Long.BYTES);
     }
 
-    /** Removes all entries that begin at {@code offset} or later. */
+    /** Removes the offsets of all log entries that begin at {@code offset} or later. */
     void truncate(final int offset) {
         int remaining = count;
         while (remaining > 0 && offsetAt(remaining - 1) >= offset) {

@@ -6,7 +6,7 @@ import java.util.HexFormat;
  * Identifies the start of a log: a random number, and the entry that contains it. All logs of a cluster have the same origin. If two
  * differ, the cluster was started twice, for example after the data directories of a majority were emptied.
  *
- * @param number 0 for none
+ * @param number the random number, 0 for none
  * @param index index of the entry, 0 without a number
  * @param term term of the entry, 0 without a number
  */

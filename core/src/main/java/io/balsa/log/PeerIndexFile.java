@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the last log index that each other member has reported, as one {@link StoredRecord} per member, in any order.
  *
- * <p>Records are overwritten in place without a sync, so they do not delay the syncs of the log. They survive the end of the process. A power
- * cut can lose the changes that the kernel has not written yet, by default those of the last half minute; the earlier value then remains.
- * Any earlier value is enough to notice an emptied disk, so the owner {@linkplain #sync syncs} the first one of each member.
+ * <p>Records are overwritten in place without a sync, so they do not delay the syncs of the log. They survive the end of the process. A
+ * power cut can lose the changes that the kernel has not written yet. By default, these are the changes of the last 30 seconds. The file
+ * then has an earlier value. Any earlier value is enough to notice an emptied disk, so the owner {@linkplain #sync syncs} the first one of
+ * each member.
  *
  * <p>A missing, damaged or unreadable record means that the index is unknown, until the member reports it again.
  *

@@ -7,8 +7,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Facts about the entries that were in the log when it was opened. They are collected while recovery verifies the entries, so the log is
- * not read twice. Threading: one owner.
+ * A summary of the entries that were in the log when it was opened. It is collected while recovery verifies the entries, so the log is not
+ * read twice. Threading: one owner.
  */
 public final class RecoveredEntries {
     private long[] firstIndexes = new long[16];

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * back, it is again recognized as a leftover, because no later segment gets its number.
  *
  * <p>At most as many files are kept as the log itself has. So a log that is regularly compacted to the same size reuses all of them. The
- * disk use is highest directly before a compaction. The files that wait use little of the free space, because the next snapshot needs it, too.
+ * disk use is highest directly before a compaction. The waiting files may use only a small part of the free space, because the next
+ * snapshot needs space, too.
  *
  * <p>Threading: the appender adds segments, the {@link SegmentAgent} does the steps, and either of them takes segments, one at a time.
  */
@@ -87,8 +88,8 @@ final class RetiredSegments {
     }
 
     /**
-     * Returns whether the file should be kept. Only segments below the log are reused. After a reset, new entries can have the same indexes
-     * as removed ones, and an old entry could be mistaken for a new one.
+     * Returns whether the file should be kept. A file is reused only if its entries are before the first index of the log. After a reset,
+     * new entries can have the same indexes as removed ones, and an old entry could be mistaken for a new one.
      */
     private boolean isWanted(final LogSegment segment) {
         return segment.lastIndex() <= manifest.baseIndex()

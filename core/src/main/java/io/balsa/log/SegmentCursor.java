@@ -27,7 +27,10 @@ final class SegmentCursor implements LogCursor {
     private long nextIndex = 1;
     private int nextOffset;
 
-    /** Entries up to this index that begin before {@link #knownEnd} are committed and in the segment's memory, so they cannot change. */
+    /**
+     * Last index that is known to be committed. Such entries cannot change, and they are in the segment's memory if they begin before
+     * {@link #knownEnd}.
+     */
     private long knownIndex;
 
     private int knownEnd;

@@ -54,7 +54,7 @@ public record SegmentReport(
         LEFTOVER,
         /** The next segment has entries, too. */
         FULL,
-        /** The last segment with entries; bytes of an unfinished write may follow them. */
+        /** The last segment that has entries. It may end with the bytes of an unfinished write. */
         ACTIVE,
         /** A spare: it has no header yet. */
         SPARE,

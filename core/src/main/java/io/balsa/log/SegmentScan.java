@@ -73,8 +73,8 @@ final class SegmentScan {
     /**
      * Returns whether a complete frame begins at an offset, with an index in the given range.
      *
-     * <p>Because of the range, every offset of a large segment can be tried. In random bytes, half of all numbers are above any given
-     * index. A checksum over the rest of the segment for each of them would take hours.
+     * <p>The range makes this check fast enough for every offset of a large segment. With only a lower limit, half of all offsets in random
+     * bytes would need a checksum, which would take hours.
      */
     boolean isFrameOf(final long leastIndex, final long mostIndex, final int at) {
         return canBeEntry(buffer, at, leastIndex, mostIndex) && isFrame(at);

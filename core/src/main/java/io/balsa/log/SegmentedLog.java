@@ -55,7 +55,7 @@ public final class SegmentedLog implements LogStore {
     /** Created once, so that cutting allocates nothing: a follower may have to remove entries often. */
     private final Change truncation = this::truncate;
 
-    /** Stored with release after the entry is published, so that a sync knows which entries it covers at least. */
+    /** Stored with release after the entry is published. So a sync covers at least the entries up to the value that it has read. */
     private long lastIndex;
 
     private long lastTerm;
@@ -115,7 +115,7 @@ public final class SegmentedLog implements LogStore {
         return lastTerm;
     }
 
-    /** Returns facts about the entries that were in the log when it was opened. */
+    /** Returns a summary of the entries that were in the log when it was opened. */
     public RecoveredEntries recoveredEntries() {
         return recoveredEntries;
     }

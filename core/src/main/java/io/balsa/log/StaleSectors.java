@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Prepares the file of an old segment for reuse, without overwriting all of it.
  *
- * <p>A new file contains only zeroes, which shows recovery that a sector was never written. In a reused file, such a sector still has its
+ * <p>A new file contains only zeroes, so recovery can see which sectors were never written. In a reused file, such a sector still has its
  * old content: it is stale. So this class stores a checksum of each old sector in the same file. Readers of the segment treat a sector as
  * zero if it still matches its checksum; see {@link SegmentImage}. This costs one read of the file, and one written byte for each 128 bytes
  * of the file.

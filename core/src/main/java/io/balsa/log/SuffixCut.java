@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes written entries from an offset of a segment on, so that no crash leaves some of them behind.
+ * Removes all entries of a segment after an offset. Even after a crash, either all of them are removed or none.
  *
  * <p>The cut needs a record on disk. After a crash, removed entries and their replacements must never be next to each other. Removed
  * entries still have valid checksums, and a replacement may have a lower term (figure 8 of the paper). So neither index nor term would
@@ -43,7 +43,8 @@ record SuffixCut(long fromIndex, int fromOffset) {
     }
 
     /**
-     * Sets the removed bytes and then the record to zero. This is the rest of step 2, after later segments were deleted, and step 3.
+     * Overwrites the removed bytes with zeroes, and then clears the record of the cut. This is the rest of step 2, after later segments
+     * were deleted, and step 3.
      *
      * @param until end of the bytes that may differ from zero, exclusive
      */

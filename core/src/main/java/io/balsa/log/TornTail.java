@@ -17,9 +17,10 @@ import org.agrona.DirectBuffer;
  * <p>A piece has {@link #PIECE_LENGTH} bytes, which is less than a sector. A disk writes whole sectors, but Linux allows changes to a page
  * while the disk reads it from memory. So a sector can contain only part of the next entries, in units of a cache line.
  *
- * <p>This applies only to entries that are not yet durable according to the {@link LogManifest}. One case stays ambiguous: an entry that was
- * acknowledged after the manifest was last synced, less than a second before the power cut. If such an entry is damaged, it counts as torn
- * in three cases. It is the last one, or a piece of it is zero, or one of its sectors equals the old content of a reused file.
+ * <p>This applies only to entries that are not yet durable according to the {@link LogManifest}. One case stays ambiguous: an entry that
+ * was acknowledged after the manifest was last synced, less than a second before the power cut. Damage to such an entry looks like a torn
+ * write if the entry is the last one, or if a piece of it is zero. In a reused file, the same is true if one of its sectors equals the old
+ * content.
  */
 final class TornTail {
     /** Result of {@link #wholeEntryBehind} if there is no such entry. */

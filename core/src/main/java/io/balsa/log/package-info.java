@@ -18,10 +18,10 @@
  * <h2>Both ends of the log</h2>
  *
  * <p>The log grows at the end of the active segment, through an {@link io.balsa.log.AppendBuffer}. A {@link io.balsa.log.SuffixCut} removes
- * entries at the end. Entries at the start are removed in whole segments. The appender forgets them at once. The segment agent first
+ * entries at the end. Entries at the start are removed in whole segments. The appender stops using them at once. The segment agent first
  * updates the {@link io.balsa.log.LogManifest}, and then reuses or deletes the files, one step at a time. To replace the log after a
- * snapshot, a single durable write of the manifest names a new, empty segment as the first one. If the manifest is lost, the newest snapshot shows
- * which segments belong to the log ({@link io.balsa.log.NewestSnapshot}).
+ * snapshot, a single durable write of the manifest names a new, empty segment as the first one. If the manifest is lost, the newest
+ * snapshot shows which segments belong to the log ({@link io.balsa.log.NewestSnapshot}).
  *
  * <p>A new file is expensive, because it must first be filled with zeroes. These zeroes show recovery which sectors were never written. So
  * the log reuses old files as they are, and instead stores checksums of their old sectors ({@link io.balsa.log.StaleSectors}), one byte for
@@ -86,11 +86,12 @@
  *   <li>After a power cut, the manifest is at most a second old. Up to it, the same rule applies. After it, valid entries are kept. The first
  *       invalid entry is removed if it is the last one or a piece of it is missing ({@link io.balsa.log.TornTail}). Otherwise, the node
  *       does not start.
- *   <li>So entries are ambiguous if they were acknowledged in the last second before a power cut. If such an entry is damaged, it counts as
- *       torn if it is the last one or has a piece of zeroes. In a reused file, it also counts as torn if one of its sectors equals the old
- *       content. The node reports what it removed ({@link io.balsa.log.CutTail}).
- *   <li>A payload may itself contain a valid log entry. If an old one has exactly the next index and term, and is exactly at the place of a
- *       torn write, recovery mistakes it for the next entry. This can only affect applications that store entries of such a log as commands.
+ *   <li>So for entries of the last second before a power cut, recovery cannot always distinguish damage from a torn write. If such an entry
+ *       is damaged, it counts as torn if it is the last one or has a piece of zeroes. In a reused file, it also counts as torn if one of
+ *       its sectors equals the old content. The node reports what it removed ({@link io.balsa.log.CutTail}).
+ *   <li>A payload may itself contain a valid log entry. Recovery mistakes such an old payload for the next entry if it has exactly the next
+ *       index and term, and lies exactly at the place of a torn write. This can only affect applications that store entries of such a log
+ *       as commands.
  *   <li>If a disk confirms a sync but loses the data, recovery notices it only if the manifest survived.
  * </ul>
  *

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the thread of the {@link MonitoringPort}.
  */
 final class HttpConnection implements AutoCloseable {
-    /** Requests to this port have no content, and browsers send the longest headers. */
+    /** Maximum length of a request. Requests have no body, so this only needs to hold the headers of a browser. */
     private static final int MAX_REQUEST_BYTES = 16 << 10;
 
     private static final String END_OF_HEADERS = "\r\n\r\n";

@@ -5,7 +5,7 @@ import java.util.function.DoubleSupplier;
 /**
  * A value of a node that exporters read, with its name and a help text for operators.
  *
- * <p>Threading: any thread may read the value. It is current at each reading.
+ * <p>Threading: any thread may read the value. Each read returns the current value.
  */
 public sealed interface Metric {
     /** Returns the name, for example {@code balsa_commands_total}. */

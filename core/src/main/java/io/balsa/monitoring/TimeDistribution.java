@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 
 /**
- * How often something took how long. The limits of the buckets are 1, 2 and 5 in each power of ten, from 10 µs to 10 s. The last bucket
- * has no limit.
+ * An immutable histogram of durations. The limits of the buckets are 10, 20, 50, 100 µs and so on, up to 10 s. The last bucket has no
+ * limit.
  *
  * <p>Threading: immutable.
  */
@@ -103,7 +103,7 @@ public final class TimeDistribution {
     /**
      * Estimates a percentile of the times. Within a bucket, it assumes that times are evenly distributed.
      *
-     * @param part 0 to 1, for example 0.99
+     * @param part the percentile as a fraction, 0 to 1, for example 0.99
      * @return nanoseconds; 0 if there are no times, and the highest limit if the result is above it
      */
     public long quantileNs(final double part) {

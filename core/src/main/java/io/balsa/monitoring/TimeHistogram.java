@@ -21,7 +21,7 @@ public final class TimeHistogram {
     }
 
     /**
-     * Records that several things took the same time.
+     * Records the same duration several times.
      *
      * @param timeNs time of each, in nanoseconds
      * @param count their number, at least 1

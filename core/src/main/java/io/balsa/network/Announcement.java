@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
  *
  * @param nodeId id of the node with this address, from 1
  * @param generation increases with each new address of the node, from 1; or {@link #FROM_SETTINGS}
- * @param address {@code host:peerPort:clientPort}, at most {@link #MAX_ADDRESS_BYTES}
+ * @param address the address as {@code host:peerPort:clientPort}, at most {@link #MAX_ADDRESS_BYTES}
  */
 public record Announcement(int nodeId, long generation, String address) {
     /** Generation for a node that has announced nothing. The address comes from the settings of another member. */
@@ -25,7 +25,10 @@ public record Announcement(int nodeId, long generation, String address) {
                 && address.getBytes(StandardCharsets.UTF_8).length <= MAX_ADDRESS_BYTES;
     }
 
-    /** Returns whether this replaces another announcement of the node. All members choose the same one, also among equal generations. */
+    /**
+     * Returns whether this announcement replaces another one of the same node. All members decide in the same way, even if the generations
+     * are equal.
+     */
     public boolean replaces(final Announcement other) {
         return generation == other.generation ? address.compareTo(other.address) > 0 : generation > other.generation;
     }

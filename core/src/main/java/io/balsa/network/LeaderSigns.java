@@ -9,14 +9,17 @@ import io.balsa.consensus.RaftInput;
 /**
  * Tells the core that its leader is alive while heartbeats wait behind long messages.
  *
- * <p>Only a leader sends append requests, so their bytes always count. Parts of snapshots also come from other members, such as a former leader.
- * So only a few parts count after each message that only a leader sends. Otherwise, the node would elect no other leader until it has the whole
- * snapshot.
+ * <p>Only a leader sends append requests, so their bytes always show that it is alive. Parts of snapshots also come from other members,
+ * such as a former leader. So after each append or heartbeat of the leader, only a few parts count as a sign that it is alive. Otherwise,
+ * the node would elect no other leader until it has the whole snapshot.
  *
  * <p>Threading: the transport's thread. Allocates nothing.
  */
 final class LeaderSigns {
-    /** More parts than a node requests at a time. So on a slow network, a leader never sends that many between two heartbeats. */
+    /**
+     * Maximum number of parts that count. It is higher than the number that a node requests at a time. So even on a slow network, a
+     * heartbeat arrives before this limit is reached.
+     */
     static final int MOST_PARTS = 12;
 
     private final RaftInput raft;

@@ -20,7 +20,7 @@ public enum NetworkCounter {
     READS,
     /** Append requests not accepted because the disk is full. The leader sends them again. */
     APPENDS_WITHOUT_ROOM,
-    /** Messages that were damaged, too long, invalid or of a wrong version. Each closed its connection. */
+    /** Messages that were damaged, too long, invalid or of a wrong version. The connection is closed after each such message. */
     BAD_MESSAGES,
     /** Connections that did not start with a valid Hello, so the other side is not a member, or not Balsa. */
     BAD_HANDSHAKES,
@@ -36,8 +36,8 @@ public enum NetworkCounter {
     CONNECTIONS_OPENED,
     /** Connections to members that ended, for any reason. */
     CONNECTIONS_LOST,
-    /** Of these, those replaced by a newer connection of the same member. */
+    /** Connections that ended because the same member opened a newer one. */
     CONNECTIONS_REPLACED,
-    /** Of these, those closed because nothing was received for too long. */
+    /** Connections that were closed because nothing was received for too long. */
     CONNECTIONS_SILENT
 }

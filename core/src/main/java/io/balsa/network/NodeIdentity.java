@@ -4,7 +4,7 @@ package io.balsa.network;
  * The identity of a node, which it tells the other members.
  *
  * @param clusterId id of the cluster; nodes of different clusters reject each other
- * @param nodeId from 1, unique in the cluster
+ * @param nodeId id of the node, from 1, unique in the cluster
  * @param incarnation random number, created with the node's data directory; it differs if the node returns with another directory
  */
 public record NodeIdentity(long clusterId, int nodeId, long incarnation) {

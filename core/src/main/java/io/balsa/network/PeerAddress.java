@@ -3,9 +3,9 @@ package io.balsa.network;
 /**
  * The address of a member, for the other members.
  *
- * @param nodeId from 1
+ * @param nodeId id of the member, from 1
  * @param host host name or IP address; a name is resolved again for every connection
- * @param port 1 to 65535
+ * @param port its port for other members, 1 to 65535
  */
 public record PeerAddress(int nodeId, String host, int port) {
     /**

@@ -33,7 +33,7 @@ public final class PeerMessage {
     public static final int HEADER_OFFSET = WireFrame.HEADER_LENGTH;
     /** Offset of the block. */
     public static final int BLOCK_OFFSET = HEADER_OFFSET + MessageHeaderDecoder.ENCODED_LENGTH;
-    /** Length of the shortest message in bytes, which has an empty block. */
+    /** Length of a message with an empty block, in bytes. No message is shorter. */
     public static final int MIN_LENGTH = BLOCK_OFFSET;
     /** The highest value of the setting for the bytes of entries in one append request. */
     public static final int MAX_APPEND_BYTES = 16 << 20;

@@ -108,8 +108,8 @@ final class PeerOrigin {
     }
 
     /**
-     * Returns whether the node without an origin may once have had the other node's origin. An older release may have removed that entry
-     * from its log.
+     * Returns whether the log without an origin may have contained the origin of the other log. An older release may have removed that
+     * entry from its log.
      */
     private boolean isUnseen() {
         return own.get().isKnown()

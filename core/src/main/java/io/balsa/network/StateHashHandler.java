@@ -27,7 +27,7 @@ public interface StateHashHandler {
      *
      * @param commandVersion newest command version that the state machine of the peer can apply
      * @param index index of the last applied entry, from 1
-     * @param hash not 0
+     * @param hash the hash, not 0
      */
     void onStateHash(int from, int commandVersion, long index, long hash);
 }

@@ -8,9 +8,9 @@
  *                  unchanged entries                                                LogStore.appendFrames
  * </pre>
  *
- * <p>{@link io.balsa.network.PeerPublisher} and {@link io.balsa.network.PeerDispatcher} know the messages of {@code peer.xml}, but no
- * sockets. A {@link io.balsa.network.Transport} knows members and lengths, but no messages. There are two transports: {@code tcp}, and
- * {@code inprocess} for tests and benchmarks.
+ * <p>{@link io.balsa.network.PeerPublisher} and {@link io.balsa.network.PeerDispatcher} encode and decode the messages of {@code peer.xml},
+ * and use no sockets. A {@link io.balsa.network.Transport} moves the bytes between members, and does not interpret them. There are two
+ * transports: {@code tcp}, and {@code inprocess} for tests and benchmarks.
  *
  * <p>Members of different releases use the newest protocol version that both support ({@link io.balsa.network.ProtocolVersions}). The
  * transport knows this version for each connection. If a message needs a newer version, it is not sent, and the sender is told so, as if

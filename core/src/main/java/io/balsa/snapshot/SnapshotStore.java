@@ -54,8 +54,8 @@ public final class SnapshotStore {
     public static final long NO_LOG = Long.MAX_VALUE;
 
     /**
-     * Free space that a new snapshot leaves on a file system that needs some for each write. This is less than the log keeps, so that a small
-     * snapshot can still replace a log that has no more room.
+     * Free space that a new snapshot must leave on a copy-on-write file system. This is less than the log keeps, so that a small snapshot
+     * can still replace a log that has no more room.
      */
     static final long LEAST_BYTES_TO_OVERWRITE = 16 << 20;
 
@@ -68,9 +68,9 @@ public final class SnapshotStore {
     private final List<StorageException> damages = new ArrayList<>();
     /** All kept snapshots, oldest first. The list is replaced, never changed. */
     private volatile List<SnapshotFile> retained = List.of();
-    /** Index of the last snapshot that was kept alone, see {@link #keepOnlyNewest}. */
+    /** Index of the snapshot that remained after the last call of {@link #keepOnlyNewest}. */
     private volatile long sufficientIndex;
-    /** Index of the newest received snapshot that was withdrawn. The log may continue no older one, so only a newer one replaces it. */
+    /** Index of the newest received snapshot that was withdrawn. Only a newer one can replace it: the log has a gap after older ones. */
     private long withdrawnIndex;
     /** Number of calls of {@link #discardAfter}. */
     private volatile int discardCount;
@@ -236,22 +236,23 @@ public final class SnapshotStore {
 
     /**
      * Returns the last log index that is not needed any more. All kept snapshots can be used only if the log contains the entries after the
-     * oldest one. The result is 0 until the store has the configured number of snapshots, because the empty first state counts as one. But
-     * nothing before a snapshot is needed if it was {@linkplain #keepOnlyNewest kept alone}.
+     * oldest one. The result is 0 until the store has the configured number of snapshots, because the empty first state counts as one.
+     * After {@link #keepOnlyNewest}, no entry before the remaining snapshot is needed.
      */
     public long neededAfter() {
         return Math.max(sufficientIndex, retained.size() < config.retainedCount() ? 0 : oldestIndex());
     }
 
     /**
-     * Returns how much longer than the newest snapshot the next one can be, in bytes. Counts the space of the older snapshots, because
+     * Returns by how many bytes the next snapshot can be longer than the newest one. Counts the space of the older snapshots, because
      * {@link #write} deletes them if necessary. The result is negative if the next snapshot must be shorter. Any thread may call this.
      */
     public long spareBytes() {
         final List<SnapshotFile> files = retained;
         long bytes = freeBytes.getAsLong();
         if (bytes == Long.MAX_VALUE) {
-            // The free space is not known. The result is lower, so that the caller can add something.
+            // The free space is not known. Stay below the maximum, so that the caller can add to the result without an
+            // overflow.
             return bytes / 2;
         }
         for (int i = 0; i < files.size(); i++) {
@@ -472,7 +473,7 @@ public final class SnapshotStore {
         replaceable.removeIf(file -> isNewer(withdrawnIndex) && SnapshotNames.hasIndex(file, withdrawnIndex));
         for (final Path present : replaceable) {
             if (kept.stream().noneMatch(file -> file.path().equals(present))) {
-                // The new name prevents that a backup creates a hard link to the file now and then sees it become
+                // Rename first. Otherwise a backup could create a hard link to the file now, and later see it become
                 // shorter.
                 disk.rename(present, directory.resolve(nameOf(present) + UNFINISHED));
             }

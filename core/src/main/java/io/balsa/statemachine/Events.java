@@ -5,11 +5,12 @@ import org.agrona.DirectBuffer;
 /**
  * Sends messages from the state machine to clients. The events of a session are numbered from 1, and its client receives them in this order.
  *
- * <p>Events are part of the replicated state, so a client also receives them after a new connection or a change of leader. Each session keeps
- * its newest events, in its share of the memory for replies: {@code session.reply.bytes} divided by {@code session.max}, but at least
+ * <p>Events are part of the replicated state, so a client also receives them after a new connection or a change of leader. Each session
+ * keeps its newest events. Their memory is limited to {@code session.reply.bytes} divided by {@code session.max}, but at least
  * {@value #MAX_LENGTH} bytes and at most 1 MiB. If a client is so slow that older events are gone, it learns which ones it has missed.
  *
- * <p>Threading: the apply thread, and only while the state machine applies a command or an expired timer, or learns about a session.
+ * <p>Threading: the apply thread, and only while the state machine applies a command or an expired timer, or handles the start or end of a
+ * session.
  */
 public interface Events {
     /** Maximum length of an event in bytes. */
@@ -20,10 +21,10 @@ public interface Events {
     /**
      * Sends an event to the client of a session. Never waits.
      *
-     * <p>If the session has ended, the event is not sent and the result is {@link #NO_SESSION}. The same applies before
-     * {@link SessionStateMachine#sessionsSince} is active.
+     * <p>If the session has ended, the event is not sent and the result is {@link #NO_SESSION}. The result is also {@link #NO_SESSION}
+     * until the command version {@link SessionStateMachine#sessionsSince} is active.
      *
-     * @param buffer borrowed for the call
+     * @param buffer contains the event; borrowed for the call
      * @return the number of the event
      * @throws IllegalArgumentException if the event is longer than {@link #MAX_LENGTH}
      */

@@ -1,20 +1,21 @@
 package io.balsa.statemachine;
 
 /**
- * A state machine that knows the client sessions. It can hold something for a client, such as a lock, and release it when the session ends.
+ * A state machine that is notified when client sessions open and end. It can hold something for a client, such as a lock, and release it
+ * when the session ends.
  *
  * <p>{@link CommittedCommand#sessionId} is the session of a command. The state machine learns that a session is open before its first
  * command, and that it has ended after its last one. Like commands, these calls have the same position in the log on all nodes. The same
- * rules for determinism and exceptions apply as for {@link #apply}. An exception does not keep a session from opening or ending.
+ * rules for determinism and exceptions apply as for {@link #apply}. The session opens or ends even if the method throws an exception.
  *
  * <p>A client closes its session when the client itself is closed. If its process or connection ends, the session remains open, so that the client
  * can continue in it. To release something after a time, use a {@link TimedStateMachine} as well.
  */
 public interface SessionStateMachine extends StateMachine {
     /**
-     * Returns the command version since which this state machine knows the sessions. If an earlier build did not, return the new
-     * {@link #commandVersion}: when that version becomes active, {@link #onSessionOpened} is called for each open session. The default is 0,
-     * for a service that has always known them.
+     * Returns the first command version in which this state machine tracks sessions. If an earlier build did not track them, return the new
+     * {@link #commandVersion}. When that version becomes active, {@link #onSessionOpened} is called for each open session. The default is
+     * 0, for a service that has always tracked them.
      */
     default int sessionsSince() {
         return 0;

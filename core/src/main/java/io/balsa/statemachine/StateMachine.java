@@ -54,8 +54,8 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Returns the command version since which sessions have users, see {@link CommittedCommand#user}. Only clients with the same user can then
-     * continue or close a session, or receive its events.
+     * Returns the first command version in which sessions have users, see {@link CommittedCommand#user}. Only clients with the same user
+     * can then continue or close a session, or receive its events.
      *
      * <p>Return 0 in a new service. If an earlier build did not know users, return the new {@link #commandVersion}: sessions that are opened
      * before it is active have no user. The default is {@link #NO_USERS}.
@@ -123,14 +123,14 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Checks whether a client may administer the cluster: change its members or its leader, and copy the whole state with a snapshot. A state
-     * machine that knows users implements this. By default, every client may.
+     * Checks whether a client may administer the cluster: change its members or its leader, and copy the whole state with a snapshot.
+     * Implement this method if the state machine has users. By default, every client is allowed.
      *
      * <p>The node that gets the request calls this with its current state. Must not change the state.
      *
-     * @param credentials what the client has sent to prove who it is, see {@link io.balsa.client.ClientConfig.Builder#credentials}; may be
+     * @param credentials the credentials that the client has sent, see {@link io.balsa.client.ClientConfig.Builder#credentials}; may be
      *     empty
-     * @throws CommandRejectedException if the client may not; it gets the message
+     * @throws CommandRejectedException if the client is not allowed; the client gets the message
      */
     default void checkAdministrator(final byte[] credentials) {}
 

@@ -31,8 +31,8 @@ public final class StateMemory implements AutoCloseable {
     /** The machine's memory divided by this number is reserved for code, classes and threads. */
     private static final int SHARE_FOR_JAVA = 16;
     /**
-     * The machine's memory divided by this number is always available for state, even if the heap may use almost all memory. Few programs use
-     * such a heap completely.
+     * The machine's memory divided by this number is always available for state, even if the heap may use almost all memory. Few programs
+     * fill such a large heap.
      */
     private static final int LEAST_SHARE = 4;
 

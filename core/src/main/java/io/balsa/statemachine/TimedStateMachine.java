@@ -8,7 +8,7 @@ package io.balsa.statemachine;
  */
 public interface TimedStateMachine extends StateMachine {
     /**
-     * Returns the command version since which this state machine uses the clock. If an earlier build did not use it, return the new
+     * Returns the first command version in which this state machine uses the clock. If an earlier build did not use it, return the new
      * {@link #commandVersion}: the clock then starts when that version becomes active. The default is 0, for a service that has always used
      * the clock.
      */
@@ -17,8 +17,8 @@ public interface TimedStateMachine extends StateMachine {
     }
 
     /**
-     * Returns by how much the time of a command may be too early, in milliseconds, at least 1. With a higher value, the log contains fewer
-     * entries that set the clock. Timers still expire in time. The default is 1.
+     * Returns the resolution of the clock in milliseconds, at least 1. The time of a command may be too early by this amount. With a higher
+     * value, the log contains fewer entries that set the clock. Timers still expire in time. The default is 1.
      */
     default int timeStepMs() {
         return 1;

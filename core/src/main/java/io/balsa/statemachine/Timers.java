@@ -8,8 +8,8 @@ package io.balsa.statemachine;
  * clock of the leader's machine. That clock can be behind the clock of the cluster, for example after a change of leader. The clock of the
  * cluster then runs at 9/10 of the normal speed until both are equal.
  *
- * <p>Threading: the apply thread, and only while the state machine applies a command or an expired timer. A query may call
- * {@link #timeMs}, {@link #count} and {@link #expiryMs}.
+ * <p>Threading: the apply thread, and only while the state machine applies a command or an expired timer, or handles the start or end of a
+ * session. A query may call {@link #timeMs}, {@link #count} and {@link #expiryMs}.
  */
 public interface Timers {
     /** Value of {@link #expiryMs} if there is no such timer. */

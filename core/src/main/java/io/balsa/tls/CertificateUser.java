@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Reads the user that the certificate of a client names: the common name (CN) of its subject.
+ * Reads the user name from the certificate of a client. It is the common name (CN) of the subject.
  *
  * <p>The certificate of a node names no user. A node also forwards requests of other clients, and these must not get its rights.
  */

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
  * A thread for the slow steps of TLS handshakes: it reads renewed certificates, verifies those of the other side, and signs. On the thread of a
  * node, these steps would delay heartbeats, and the node would lose its leadership.
  *
- * <p>The newest step comes first. If thousands of clients connect at once, most of them give up before their turn and connect again. In the
- * order of arrival, the thread would work only for connections that were given up.
+ * <p>The newest step is executed first. If thousands of clients connect at once, most of them give up before their turn and connect again.
+ * If the oldest step came first, the thread would work only for connections that are already closed.
  *
  * <p>All connections of the process share the thread. It ends after some time without work.
  */

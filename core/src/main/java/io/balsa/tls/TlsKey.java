@@ -31,7 +31,7 @@ final class TlsKey extends AbstractSelectionKey {
         this.innerKey = innerKey;
     }
 
-    /** Updates what the inner channel waits for. Called after each operation of the channel. */
+    /** Updates the operations that the inner channel waits for. Called after each operation of the channel. */
     void refresh() {
         if (isValid() && innerKey.isValid()) {
             final int needed = source.innerInterest(interest);

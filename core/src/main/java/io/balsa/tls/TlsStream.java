@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Encrypts the bytes of one socket. No method blocks.
  *
  * <p>The buffers always have the form that is ready to be read: their content is between position and limit. They are heap memory, which is
- * freed with the connection. The pauses for freeing direct memory would be too long for a port that anyone can connect to.
+ * freed with the connection. Direct memory is not used: anyone can open many connections, and freeing their direct memory would cause long
+ * pauses.
  *
  * <p>Threading: one thread.
  */
@@ -162,7 +163,7 @@ final class TlsStream {
         source.position(source.position() + count);
     }
 
-    /** Encrypts and writes as many bytes as the socket accepts, or a few more. Returns their number. */
+    /** Encrypts and writes as many bytes as the socket accepts. A few more may stay in the buffer. Returns their number. */
     long write(final ByteBuffer[] sources, final int offset, final int length) throws IOException {
         long written = 0;
         boolean hasRoom = flush();
@@ -216,8 +217,8 @@ final class TlsStream {
     }
 
     /**
-     * Sends the end of the stream, or why the handshake failed, if the socket accepts it at once. An owner that only gives up in the middle
-     * of the handshake sends nothing: the other side could not decrypt it, and would report an error.
+     * Sends the end of the stream, or why the handshake failed, if the socket accepts it at once. Sends nothing if the owner just closes
+     * the connection during the handshake: the other side could not decrypt it, and would report an error.
      */
     void sendLast() {
         try {
@@ -275,7 +276,7 @@ final class TlsStream {
         return result.getStatus() == Status.OK ? result.bytesConsumed() : NO_ROOM;
     }
 
-    /** Does what the protocol needs on an open connection, such as the answer to new keys. */
+    /** Handles protocol messages on an open connection, such as a key update. */
     private void answer() throws SSLException {
         if (isOpen) {
             runTasks();

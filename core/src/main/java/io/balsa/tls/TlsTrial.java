@@ -11,10 +11,10 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects a context with itself, in memory.
+ * Runs a TLS handshake in memory, with the same SSL context on both sides.
  *
- * <p>The first handshake of a JVM takes up to a second, because it loads hundreds of classes. The other side would give up meanwhile. The
- * trial also shows whether the certificate of this process has expired.
+ * <p>The first handshake of a JVM takes up to a second, because it loads hundreds of classes. A real connection would time out during that
+ * time. The trial also shows whether the certificate of this process has expired.
  */
 final class TlsTrial {
     private static final Logger LOGGER = System.getLogger("io.balsa.tls");

@@ -1,6 +1,6 @@
 package io.balsa.typed;
 
-/** Passes arrays on. */
+/** The codec for byte arrays, which leaves the bytes unchanged. */
 final class BytesCodec implements Codec<byte[]> {
     @Override
     public byte[] encode(final byte[] value) {

@@ -9,11 +9,11 @@ package io.balsa.typed;
  *   <li>Equal objects give equal bytes, on every machine. Take care with the order of a {@link java.util.HashMap}: it depends on what the
  *       map held before.
  *   <li>Equal bytes give equal objects. A field that is missing must not be filled from a clock, a random source, or the time zone.
- *   <li>New builds read what old builds wrote: the log and the snapshots keep it. So do not rename or remove a field.
+ *   <li>New builds must read the bytes of old builds, because these stay in the log and in snapshots. So do not rename or remove a field.
  *   <li>Invalid bytes cause an exception. They must not be decoded as another object.
  * </ul>
  *
- * <p>Threading: several threads call at the same time. Ownership: the caller may change neither the array that it passed nor the one that it got.
+ * <p>Threading: several threads call at the same time. Ownership: the caller must not change an array that it has passed or received.
  */
 public interface Codec<T> {
     /** Text, as UTF-8. */
@@ -22,7 +22,7 @@ public interface Codec<T> {
     /** A number, as eight bytes. */
     Codec<Long> LONG = new LongCodec();
 
-    /** Bytes as they are. */
+    /** Byte arrays, unchanged. */
     Codec<byte[]> BYTES = new BytesCodec();
 
     /** Returns the bytes of an object. */
@@ -31,7 +31,7 @@ public interface Codec<T> {
     /**
      * Returns the object that was encoded.
      *
-     * @throws RuntimeException if the bytes are no such object
+     * @throws RuntimeException if the bytes are not a valid encoding
      */
     T decode(byte[] bytes);
 }

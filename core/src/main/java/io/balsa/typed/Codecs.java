@@ -3,7 +3,7 @@ package io.balsa.typed;
 import java.util.function.ToIntFunction;
 
 /**
- * The types of a service and how they are encoded. A constant of the service, which its state machine and its clients share.
+ * The types of a service and how they are encoded. Define it as a constant that the state machine and the clients share.
  *
  * @param <C> commands: they change the state
  * @param <Q> queries: they do not
@@ -22,8 +22,8 @@ public record Codecs<C, Q, R>(
     /**
      * Returns the same codecs for a service whose commands have changed since its first version.
      *
-     * <p>For example, version 1 of a service gives transfers a note. During a rolling upgrade, old nodes would ignore the note or fail, and the
-     * replicas would differ. So a transfer with a note needs version 1:
+     * <p>For example, version 1 of a service adds a note to transfers. During a rolling upgrade, old nodes would ignore the note or fail,
+     * and the replicas would differ. So a transfer with a note needs version 1:
      *
      * <pre>{@code
      * codecs.needing(command -> command instanceof Transfer transfer && transfer.note() != null ? 1 : 0)

@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The bytes of a command: the version that it needs, and the command as the codec has encoded it. The package page shows the layout.
  *
- * <p>The texts of rejections are replicated. All releases must use the same ones.
+ * <p>The texts of rejections are replicated. All releases must use the same texts.
  */
 final class CommandBytes {
     static final int HEAD_LENGTH = Short.BYTES;
@@ -57,7 +57,7 @@ final class CommandBytes {
             // This can be a checked exception if the codec is written in Kotlin, for example.
             warn(entry.index(), e);
             final CommandRejectedException rejection = unreadable();
-            // The node looks here for an error that only this node has, such as a lack of memory. It then stops.
+            // Keep the cause. If it is a local error, such as a lack of memory, the node finds it there and stops.
             rejection.initCause(e);
             throw rejection;
         }

@@ -3,7 +3,7 @@ package io.balsa.typed;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Eight bytes, the lowest first. */
+/** Encodes a number as eight bytes, little endian. */
 final class LongCodec implements Codec<Long> {
     @Override
     public byte[] encode(final Long value) {
@@ -16,7 +16,7 @@ final class LongCodec implements Codec<Long> {
     @Override
     public Long decode(final byte[] bytes) {
         if (bytes.length != Long.BYTES) {
-            throw new IllegalArgumentException("no number of eight bytes: length=" + bytes.length);
+            throw new IllegalArgumentException("a number needs exactly eight bytes: length=" + bytes.length);
         }
         return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getLong();
     }

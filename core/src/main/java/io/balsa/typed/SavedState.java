@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** A copy of the saved state of a service, which is written while the service continues. */
 final class SavedState implements StateSnapshot {
     private static final System.Logger LOG = System.getLogger("io.balsa.typed");
-    /** A quarter of the shortest default time after which other nodes elect a new leader. */
+    /** A save that takes longer is logged. This is a quarter of the shortest default election timeout. */
     private static final long LONG_MS = 100;
 
     private static final int PIECE_BYTES = 64 * 1024;
@@ -23,7 +23,7 @@ final class SavedState implements StateSnapshot {
         this.bytes = new UnsafeBuffer(bytes);
     }
 
-    /** Has the state saved. The copy is for a service that returns an array which it changes later. */
+    /** Saves the state of the service. The bytes are copied, because the service may change its array later. */
     static SavedState of(final Supplier<byte[]> save) {
         final long beginNs = System.nanoTime();
         final byte[] bytes = copy(save);
@@ -39,8 +39,8 @@ final class SavedState implements StateSnapshot {
     }
 
     /**
-     * Too little memory for the copy does no harm to the state. The Error would stop the node, even as the cause of an exception. It would
-     * then stop all others, because they save at the same index.
+     * Copies the bytes. An {@code OutOfMemoryError} is not passed on, because the state is still intact. The error would stop the node,
+     * even as the cause of an exception. It would also stop all other nodes, because they save at the same index.
      */
     private static byte[] copy(final Supplier<byte[]> save) {
         try {
@@ -62,6 +62,6 @@ final class SavedState implements StateSnapshot {
 
     @Override
     public void close() {
-        // The garbage collector takes the bytes.
+        // The garbage collector frees the bytes.
     }
 }

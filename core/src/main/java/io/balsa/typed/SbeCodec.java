@@ -73,8 +73,9 @@ public final class SbeCodec<T> implements Codec<T> {
         final int templateId = field(buffer, TEMPLATE_ID_OFFSET);
         final Message<? extends T> message = messages.get(templateId);
         if (field(buffer, SCHEMA_ID_OFFSET) != schemaId || message == null) {
-            throw new IllegalArgumentException("no message of this codec: schemaId=" + field(buffer, SCHEMA_ID_OFFSET)
-                    + ", templateId=" + templateId + ", expectedSchemaId=" + schemaId);
+            throw new IllegalArgumentException(
+                    "the codec does not know this message: schemaId=" + field(buffer, SCHEMA_ID_OFFSET)
+                            + ", templateId=" + templateId + ", expectedSchemaId=" + schemaId);
         }
         return message.decode.decode(buffer, HEADER_LENGTH, field(buffer, 0), field(buffer, VERSION_OFFSET));
     }
@@ -83,14 +84,14 @@ public final class SbeCodec<T> implements Codec<T> {
         return Short.toUnsignedInt(buffer.getShort(offset, ByteOrder.LITTLE_ENDIAN));
     }
 
-    /** Reads a message; the generated {@code decodeFrom} is one. */
+    /** Reads a message. The generated method {@code decodeFrom} has this signature. */
     @FunctionalInterface
     public interface Decoder<M> {
         /**
          * Returns the message.
          *
          * @param offset where the message begins, after its header
-         * @param actingBlockLength from the header
+         * @param actingBlockLength length of the block, from the header
          * @param actingVersion version of the schema that the message was written with
          */
         M decode(DirectBuffer buffer, int offset, int actingBlockLength, int actingVersion);

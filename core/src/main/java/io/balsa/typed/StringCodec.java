@@ -5,7 +5,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** UTF-8. Half a surrogate pair and damaged bytes are errors, because Java would replace them silently. */
+/** Encodes text as UTF-8. Rejects unpaired surrogates and invalid bytes, which Java would otherwise replace silently. */
 final class StringCodec implements Codec<String> {
     @Override
     public byte[] encode(final String value) {
@@ -15,7 +15,7 @@ final class StringCodec implements Codec<String> {
             encoded.get(bytes);
             return bytes;
         } catch (final CharacterCodingException e) {
-            throw new IllegalArgumentException("half a surrogate pair in a text: length=" + value.length(), e);
+            throw new IllegalArgumentException("the text contains an unpaired surrogate: length=" + value.length(), e);
         }
     }
 
@@ -27,7 +27,7 @@ final class StringCodec implements Codec<String> {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (final CharacterCodingException e) {
-            throw new IllegalArgumentException("bytes are no UTF-8 text: length=" + bytes.length, e);
+            throw new IllegalArgumentException("the bytes are not valid UTF-8: length=" + bytes.length, e);
         }
     }
 }

@@ -18,7 +18,7 @@ public final class TypedClient<C, Q, R> implements AutoCloseable {
     private final Codecs<C, Q, R> codecs;
 
     /**
-     * Makes a client of a service.
+     * Creates a client for a service.
      *
      * @param client closed with this one
      * @param codecs codecs of the service
@@ -33,12 +33,12 @@ public final class TypedClient<C, Q, R> implements AutoCloseable {
         return decode(client.command(CommandBytes.encode(codecs, command)));
     }
 
-    /** Asks the service. The answer reflects every command that was answered before the call; see {@link BalsaClient#query}. */
+    /** Sends a query. The answer reflects every command that was answered before the call; see {@link BalsaClient#query}. */
     public R query(final Q query) {
         return decode(client.query(codecs.queries().encode(query)));
     }
 
-    /** Asks the service, with a choice of how fresh the answer must be; see {@link BalsaClient#query(byte[], ReadMode)}. */
+    /** Sends a query, with a choice of how fresh the answer must be; see {@link BalsaClient#query(byte[], ReadMode)}. */
     public R query(final Q query, final ReadMode mode) {
         return decode(client.query(codecs.queries().encode(query), mode));
     }

@@ -11,7 +11,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A replicated service that works with objects. It has five methods, and {@link io.balsa.node.RaftNode#launch RaftNode.launch} takes it.
+ * A replicated service that works with objects. Implement its five methods, and pass it to {@link io.balsa.node.RaftNode#launch
+ * RaftNode.launch}.
  *
  * <p>All nodes apply the same commands in the same order, and must reach the same state:
  *
@@ -22,16 +23,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   <li>Check a command before you change anything. An exception does not undo changes.
  * </ul>
  *
- * <p>A build that applies a command differently, or has new ones, raises {@link StateMachine#commandVersion}; see {@link Codecs#needing}.
+ * <p>If a new build adds a command or applies one differently, it must raise {@link StateMachine#commandVersion}; see
+ * {@link Codecs#needing}.
  *
  * <p>Every method of {@link StateMachine} can be overridden. For a state that takes longer than some tens of milliseconds to save, override
  * {@link #beginSnapshot}, {@link #loadSnapshot} and {@link #stateHash}.
  *
  * <p>Threading: called by one thread at a time. Each call sees the effects of earlier calls.
  *
- * @param <C> commands: they change the state
- * @param <Q> queries: they do not. They have a type of their own, because a command that is sent as a query would change one node only
- * @param <R> results of both
+ * @param <C> commands, which change the state
+ * @param <Q> queries, which only read the state. They have a separate type, because a command that is sent as a query would change only one
+ *     node
+ * @param <R> results of commands and queries
  */
 public interface TypedStateMachine<C, Q, R> extends StateMachine {
     /** Returns the codecs of the service, the same as its clients have. */
@@ -80,14 +83,14 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
         respond(codecs.results().encode(result), response);
     }
 
-    /** {@inheritDoc} This one covers what {@link #save} returns. */
+    /** {@inheritDoc} By default, it covers the result of {@link #save}. */
     @Override
     default long stateHash() {
         final byte[] state = save();
         return StateHash.mix(StateHash.SEED, new UnsafeBuffer(state), 0, state.length);
     }
 
-    /** {@inheritDoc} This one has what {@link #save} returns. */
+    /** {@inheritDoc} By default, the snapshot contains the result of {@link #save}. */
     @Override
     default StateSnapshot beginSnapshot() {
         return SavedState.of(this::save);

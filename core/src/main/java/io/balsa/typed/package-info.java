@@ -1,7 +1,7 @@
 /**
  * A replicated service written with objects: commands, queries and results instead of buffers and offsets.
  *
- * <p>{@link io.balsa.typed.TypedStateMachine} is what a service implements. It is a {@link io.balsa.statemachine.StateMachine} that already
+ * <p>A service implements {@link io.balsa.typed.TypedStateMachine}. It is a {@link io.balsa.statemachine.StateMachine} that already
  * implements the methods for buffers. {@link io.balsa.typed.TypedClient} sends the commands and queries. Both use the same
  * {@link io.balsa.typed.Codecs}.
  *
@@ -10,7 +10,8 @@
  *              R  <------------ bytes -------------------------' R
  * }</pre>
  *
- * <p>It costs some objects and copies for each command. A service that must not allocate implements {@code StateMachine} itself.
+ * <p>This package allocates some objects and copies bytes for each command. A service that must not allocate implements
+ * {@code StateMachine} itself.
  *
  * <h2>The bytes of a command</h2>
  *

@@ -14,7 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists, raises and disarms alarms. The store keeps those of clients. The alarm of this node starts and ends with its cause. */
+/**
+ * Lists, raises and disarms alarms. The store keeps the alarms that clients have raised. The node's own alarm lasts as long as its cause,
+ * such as a full disk.
+ */
 final class Alarms {
     private final RaftNode node;
     private final StoreAccess store;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param <A> type of the answers
  */
 interface ApiCall<A> {
-    /** Returns the token that proves who the user is, or null. */
+    /** Returns the authentication token of the user, or null. */
     @Nullable
     String token();
 
@@ -40,7 +40,7 @@ interface ApiCall<A> {
     boolean isReady(long bytes);
 
     /**
-     * What the client does in a call. Calls on one thread at a time.
+     * Receives the client's actions during a call. Called on one thread at a time.
      *
      * @param <Q> type of the requests
      */

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the threads of the server call the methods of the API, which must not block.
  */
 final class ApiServer implements AutoCloseable {
-    /** etcd, too, accepts this many bytes more than its limit for a request, and then decides about the request itself. */
+    /** A message may exceed the limit for requests by this many bytes, as in etcd. The request itself is checked later. */
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
     /**
@@ -48,7 +48,7 @@ final class ApiServer implements AutoCloseable {
     private final GrpcServer grpc;
     private final Channel listener;
     private final int port;
-    /** After its end, it closes each connection that is added. */
+    /** The open connections. After the group is closed, it closes each new connection at once. */
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     /**

@@ -210,7 +210,7 @@ final class AuthService {
                 .join());
     }
 
-    /** Returns whether clients need a user. This is no secret. */
+    /** Returns whether clients need a user. Every client may ask this. */
     private AuthStatusResponse status() {
         final KvUsers.Version version = users(access.asGateway()).read();
         return new AuthStatusResponse(header(), version.rights().isEnabled(), version.number() + 1);
@@ -236,7 +236,8 @@ final class AuthService {
     }
 
     private UnaryOperator<KvRights> changePassword(final UserChangePasswordRequest request) {
-        // As in etcd 3.5, a user cannot log in after a change to an empty password. But a new user can have one.
+        // As in etcd 3.5, a user cannot log in after a change to an empty password. But a new user can have an empty
+        // password.
         final KvPassword password = request.password().isEmpty() ? null : KvPassword.of(request.password());
         return rights -> rights.withUser(
                 request.name(),

@@ -27,7 +27,7 @@ final class ContentHash {
     /**
      * Starts the computation.
      *
-     * @param revision 0 for the newest one of this node
+     * @param revision the revision, or 0 for the newest one of this node
      */
     static CompletableFuture<Result> of(final StoreAccess store, final long revision) {
         return new ContentHash(store).readOn(KvRead.of(KvRange.all()), revision, new byte[0]);

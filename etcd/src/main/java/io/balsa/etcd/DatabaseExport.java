@@ -45,7 +45,7 @@ final class DatabaseExport {
     /** A lease as etcd stores it. */
     private record StoredLease(long id, long ttl, long remainingTtl) {}
 
-    /** @param access the way to the store, with all rights */
+    /** @param access access to the store, with all rights */
     DatabaseExport(final StoreAccess access) {
         this.access = access;
     }

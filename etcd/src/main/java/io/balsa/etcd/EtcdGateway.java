@@ -26,11 +26,11 @@ import org.agrona.CloseHelper;
  */
 public final class EtcdGateway implements KvGateway {
     private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
-    /** Space for what a command contains besides the bytes of the request. */
+    /** Number of bytes that a command needs in addition to its request. */
     private static final int COMMAND_OVERHEAD_BYTES = 1 << 16;
 
     private static final int MAX_THREADS = 4;
-    /** The store wakes the hub when there is a new revision. */
+    /** Maximum time between two checks for changes. It can be long, because the store wakes the hub at each new revision. */
     private static final long MAX_WATCH_PAUSE_MS = 1000;
 
     /** Creates the gateway; it does nothing until it is started. */
@@ -63,7 +63,7 @@ public final class EtcdGateway implements KvGateway {
     /** A gateway with its port and its access to the store. */
     static final class Running implements AutoCloseable {
         private final NodeStoreAccess store;
-        /** Runs what blocks: changes of the members and of the rights, and logins. */
+        /** Runs blocking tasks: changes of the members and of the rights, and logins. */
         private final ExecutorService changes =
                 Executors.newFixedThreadPool(MAX_THREADS, new DefaultThreadFactory("balsa-etcd-changes", true));
 
@@ -90,7 +90,7 @@ public final class EtcdGateway implements KvGateway {
             methods.addAll(new AuthService(store, stateMachine, headers, changes).methods());
             methods.addAll(cluster.methods());
             methods.addAll(new MaintenanceService(node, store, headers, cluster, changes).methods());
-            // The node has threads of its own, and a thread that is busy needs fewer wake-ups.
+            // Use few threads: the node needs processors, too, and a busy thread needs fewer wake-ups.
             final int threads = Math.min(MAX_THREADS, (Runtime.getRuntime().availableProcessors() + 1) / 2);
             final InetSocketAddress address =
                     new InetSocketAddress(node.config().listening().host(), settings.port());

@@ -85,7 +85,7 @@ final class KvMessages {
         LEASE
     }
 
-    /** A condition. The target decides which of the last values counts. */
+    /** A condition. The field {@code target} selects which of the value fields is compared. */
     record Compare(
             CompareResult result,
             CompareTarget target,

@@ -66,7 +66,7 @@ final class KvService {
                         (call, request) -> compact(store.as(call.token()), request)));
     }
 
-    /** @param attempts how often to read if the store forgets the revision of the first part before the last one is read */
+    /** @param attempts maximum number of attempts; an attempt fails if its revision is compacted before all parts are read */
     CompletableFuture<RangeResponse> range(final StoreAccess access, final RangeRequest request, final int attempts) {
         return readRange(access, request)
                 .exceptionallyCompose(failure -> request.revision() <= 0
@@ -134,7 +134,10 @@ final class KvService {
                         access.query(KvState.toQuery(), ReadMode.LINEARIZABLE).handle((state, failure) -> answer));
     }
 
-    /** If several things are wrong with a put, etcd checks the lease first, but the store checks the key first. */
+    /**
+     * Returns the error that etcd would report. If several things are wrong with a put, etcd checks the lease first, but the store checks
+     * the key first.
+     */
     private static CompletableFuture<KvTxnResult> explain(
             final StoreAccess access, final PutRequest request, final Throwable failure) {
         final CompletableFuture<KvTxnResult> failed = CompletableFuture.failedFuture(failure);

@@ -32,7 +32,7 @@ final class LeaseService {
     private static final String PATH = "/v3/lease/";
     private static final String OLD_PATH = "/v3/kv/lease/";
     private static final long MAX_TTL_S = 9_000_000_000L;
-    /** etcd grants no shorter leases with its default election timeout. */
+    /** Shortest lease in seconds. etcd has the same minimum with its default election timeout. */
     private static final long MIN_TTL_S = 2;
 
     private static final long MS_PER_S = 1000;
@@ -100,7 +100,7 @@ final class LeaseService {
                 .thenApply(response -> new LeaseRevokeResponse(header(response)));
     }
 
-    /** Reads the lease with the keys after one, as many as fit into a response, and then the others. */
+    /** Reads a lease and its keys after the given key. Sends more queries if the keys do not fit into one response. */
     private CompletableFuture<LeaseTimeToLiveResponse> readKeys(
             final StoreAccess access,
             final LeaseTimeToLiveRequest request,
@@ -133,7 +133,7 @@ final class LeaseService {
                 });
     }
 
-    /** Reads the leases after one, and then the others. */
+    /** Reads all leases after the given id, with as many queries as necessary. */
     private CompletableFuture<LeaseLeasesResponse> leases(
             final StoreAccess access, final long afterId, final List<KvLease> leases) {
         return access.query(KvLeaseLayout.leases(afterId), ReadMode.LINEARIZABLE)

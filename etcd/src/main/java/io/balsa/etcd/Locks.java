@@ -31,7 +31,7 @@ import java.util.concurrent.CompletionStage;
  * <p>Threading: any thread.
  */
 final class Locks {
-    /** Time of a lease that the gateway grants because the client has none. */
+    /** Time to live of the lease that the gateway creates for a client without a lease. */
     private static final long TTL_MS = 60_000;
 
     private final StoreAccess store;
@@ -142,7 +142,7 @@ final class Locks {
     /** Waits until there is no older key. */
     private CompletionStage<Void> await(final byte[] name, final ClientKey own, final CompletableFuture<?> acquired) {
         if (acquired.isDone()) {
-            // The key must be deleted before the client tries again, or it would take this key for its own.
+            // The key must be deleted before the client tries again, or the new attempt would reuse this key.
             return CompletableFuture.failedFuture(new CancellationException());
         }
         final byte[] query = new KvLockKeys(name).previous(own.token).toQuery();

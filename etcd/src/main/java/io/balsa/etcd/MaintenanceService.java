@@ -38,7 +38,7 @@ final class MaintenanceService {
     private final Executor executor;
     private final Alarms alarms;
 
-    /** @param executor runs what blocks */
+    /** @param executor runs blocking tasks */
     MaintenanceService(
             final RaftNode node,
             final StoreAccess store,

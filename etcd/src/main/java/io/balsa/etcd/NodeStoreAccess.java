@@ -32,7 +32,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class NodeStoreAccess implements StoreAccess, AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
-    /** Like etcd's timeout for a request, with its default election timeout. */
+    /** The timeout of a request. etcd has the same value with its default election timeout. */
     private static final Duration TIMEOUT = Duration.ofSeconds(7);
 
     private static final int MAX_OUTSTANDING = 1 << 12;

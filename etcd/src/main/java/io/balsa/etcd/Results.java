@@ -35,7 +35,7 @@ final class Results {
     private final StoreAccess store;
     private final ReadMode mode;
 
-    /** @param mode how to read what did not fit into the response of the store */
+    /** @param mode read mode for the records that did not fit into the response of the store */
     Results(final StoreAccess store, final ReadMode mode) {
         this.store = store;
         this.mode = mode;
@@ -51,7 +51,7 @@ final class Results {
                         : new RangeResponse(header, keyValues(found.records()), found.hasMore(), result.count()));
     }
 
-    /** Sorts the records that the limit has left, see {@link Translation#isSortedAfterLimit}. */
+    /** Sorts the records that remain after the limit was applied, see {@link Translation#isSortedAfterLimit}. */
     private static RangeResponse sorted(
             final RangeRequest request, final List<KvRecord> found, final long count, final ResponseHeader header) {
         final List<KvRecord> sorted = new ArrayList<>(found);

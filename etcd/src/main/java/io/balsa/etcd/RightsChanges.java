@@ -103,7 +103,7 @@ final class RightsChanges {
         return rights.withRole(name, null);
     }
 
-    /** While the rights are enabled, the user and the role that can change them must stay. */
+    /** Rejects the removal of the user or role {@code root} while the rights are enabled. */
     private static void checkKeepsRoot(final KvRights rights, final String name) {
         if (rights.isEnabled() && name.equals(KvRights.ROOT)) {
             throw EtcdError.INVALID_AUTH_MANAGEMENT.exception();

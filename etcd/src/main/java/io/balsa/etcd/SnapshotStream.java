@@ -14,7 +14,7 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a snapshot of the store as a database of etcd, followed by its hash. The client decides about the speed.
+ * Sends a snapshot of the store as a database of etcd, followed by its hash. It sends only as fast as the client reads.
  *
  * <p>Threading: any thread.
  */
@@ -31,8 +31,8 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
 
     /**
      * @param user access to the store, with the rights of the client
-     * @param all the way to the store, with all rights
-     * @param executor runs what blocks
+     * @param all access to the store, with all rights
+     * @param executor runs blocking tasks
      */
     SnapshotStream(
             final ApiCall<SnapshotResponse> call,

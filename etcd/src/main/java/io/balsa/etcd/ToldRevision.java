@@ -9,13 +9,13 @@ import java.util.function.LongSupplier;
 /**
  * The newest revision that this node has reported to a client.
  *
- * <p>The leader answers a write, so a follower can pass the answer on before it has applied the write. A member of etcd applies it first. So its
- * clients expect that a serializable read shows their write, and that a new watch does not.
+ * <p>The leader answers a write, so a follower can pass the answer on before it has applied the write. A member of etcd applies it first.
+ * So clients of etcd expect that a later serializable read shows their write. They also expect that a new watch does not report it.
  *
  * <p>Threading: any thread.
  */
 final class ToldRevision {
-    /** A node that is cut off must still answer serializable reads. */
+    /** Maximum time to wait for a revision. A node that is disconnected from the leader must still answer serializable reads. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final Executor SOON = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, Runnable::run);
@@ -38,7 +38,7 @@ final class ToldRevision {
         }
     }
 
-    /** Completes when this node has applied the revision, or a second after it was told. */
+    /** Completes when this node has applied the revision, but at most one second after the revision was reported. */
     CompletableFuture<Void> applied() {
         final CompletableFuture<Void> done = new CompletableFuture<>();
         await(told.get(), toldNs + PATIENCE_NS, done);

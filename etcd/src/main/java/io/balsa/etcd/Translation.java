@@ -121,8 +121,8 @@ final class Translation {
     }
 
     /**
-     * Returns whether etcd takes the first keys up to the limit and one more, and sorts only these. It does so if a request names what to sort
-     * by but no order. The records then need their values, even if the client only wants the keys.
+     * Returns whether etcd applies the limit before it sorts. It then reads the first {@code limit + 1} keys, and sorts only these. It does
+     * so if a request has a sort target but no sort order. The records then need their values, even if the client only wants the keys.
      */
     static boolean isSortedAfterLimit(final RangeRequest request) {
         return request.limit() > 0

@@ -61,7 +61,7 @@ final class TxnChecks {
         for (final Compare compare : transaction.compare()) {
             checkKey(compare.key());
         }
-        // A nested transaction may use what this one has left.
+        // A nested transaction may use the rest of the limit.
         transaction.success().forEach(operation -> checkOperation(operation, maxOperations - count));
         transaction.failure().forEach(operation -> checkOperation(operation, maxOperations - count));
     }
@@ -81,8 +81,8 @@ final class TxnChecks {
     }
 
     /**
-     * Returns what a list of operations can change. No key may be written twice, or written and deleted, as the order would then matter. The
-     * branches of a nested transaction exclude each other, so they may write the same keys.
+     * Returns the keys and ranges that a list of operations can change. No key may be written twice, or written and deleted, as the order
+     * would then matter. The branches of a nested transaction exclude each other, so they may write the same keys.
      */
     private static Changes changes(final List<RequestOp> operations) {
         final Changes changes = new Changes(new TreeSet<>(Arrays::compareUnsigned), new ArrayList<>());

@@ -110,7 +110,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         });
     }
 
-    /** Returns a status in the form in which clients look for it. */
+    /** Formats a status as the text that clients expect. */
     private static String refusal(final String code, final Status status) {
         return "rpc error: code = " + code + " desc = " + status.getDescription();
     }
@@ -167,8 +167,8 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     }
 
     /**
-     * Answers a request for the progress, unless a watch is behind an event that another one has sent. The client restarts all its watches at
-     * the revision of the answer, and would get that event twice.
+     * Answers a request for the progress, unless one watch is still behind an event that another watch has sent. After a reconnect, the
+     * client restarts all its watches at the revision of the answer, so it would get that event twice.
      */
     synchronized void answerProgress() {
         if (isProgressRequested) {

@@ -11,13 +11,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares what the replicas of one run do with the same commands. The first node that applies a command sets the result that all others must
- * get. This node has applied all earlier commands, or has the state of a node that did.
+ * Checks that the replicas of one run get the same results from the same commands. The first node that applies a command sets the result
+ * that all others must get. That node has applied all earlier commands, or has loaded a snapshot that contains them.
  *
  * <p>Threading: one thread.
  */
 final class Replicas<C, Q, R> {
-    /** The states are compared once in this many commands, unless they are compared after each. */
+    /** Number of commands between two comparisons of the states, unless they are compared after every command. */
     private static final int SAMPLE = 16;
 
     private final Service<C, Q, R> service;
@@ -36,7 +36,7 @@ final class Replicas<C, Q, R> {
     private int queryCount;
 
     /**
-     * What a node did with a command.
+     * The outcome of a command on one node.
      *
      * @param isPrevious whether the node is not upgraded yet
      * @param snapshotIndex last command before the snapshot that the node has loaded, or 0
@@ -53,7 +53,10 @@ final class Replicas<C, Q, R> {
             byte[] result,
             long hash,
             long events) {
-        /** Another build may save the same state in a different way, so the hash of the state may differ. */
+        /**
+         * Returns whether two outcomes are equal. Another build may save the same state in a different way, so the hash of the state may
+         * differ.
+         */
         private boolean isSame(final Applied other) {
             return reason().equals(other.reason())
                     && Arrays.equals(result, other.result)
@@ -61,7 +64,9 @@ final class Replicas<C, Q, R> {
                     && (hash == other.hash || isPrevious != other.isPrevious);
         }
 
-        /** A client gets the reason of a rejection. After any other exception, it gets no message. */
+        /**
+         * Returns the message that a client gets. A client gets the reason of a rejection. After any other exception, it gets no message.
+         */
         private String reason() {
             if (failure == null) {
                 return "none";
@@ -173,7 +178,10 @@ final class Replicas<C, Q, R> {
                 null);
     }
 
-    /** The model does not know which version is active, so it gets no command that all nodes reject because of that. */
+    /**
+     * Checks a result against the model. Commands that the nodes reject because of their version are skipped, because the model does not
+     * know the active version.
+     */
     private void checkModel(final long index, final int version, final Applied result) {
         final C command = commandAt(index);
         if (model == null || service.neededVersion(command) > version) {

@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A command of the service at the position of another one in the log.
+ * A command of the service. It has the log position of a simulator command.
  *
  * @param entry the other one
  * @param bytes the command

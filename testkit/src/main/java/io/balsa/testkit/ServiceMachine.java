@@ -24,8 +24,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of a service on one node, beside the registers of the simulator. Each command for the registers also has a command for the
- * service, which depends only on its index.
+ * The state machine of a service on one node, beside the registers of the simulator. For each register command, the service gets one
+ * generated command. That command depends only on the log index.
  */
 class ServiceMachine implements SessionStateMachine {
     /**
@@ -38,8 +38,8 @@ class ServiceMachine implements SessionStateMachine {
     private static final int EVENTS_OFFSET = 3 * Long.BYTES;
     private static final int BUILD_OFFSET = 4 * Long.BYTES;
     /**
-     * After this many timers without a command, the clients have stopped. No further timer reaches the service, because timers that start others
-     * would add entries forever, and the logs could not be compared.
+     * If this many timers expire without a command in between, the clients are assumed to have stopped. The service then gets no more
+     * timers. Otherwise, timers that start other timers would add entries forever, and the logs could not be compared.
      */
     private static final int MOST_IDLE_TIMERS = 50;
 
@@ -72,7 +72,7 @@ class ServiceMachine implements SessionStateMachine {
     /**
      * Creates the machine of a starting node.
      *
-     * @param build 0 if the node is not upgraded yet
+     * @param build number of the build; 0 if the node is not upgraded yet
      */
     static StateMachine create(
             final int nodeId, final int build, final StateMachine registers, final Replicas<?, ?, ?> replicas) {
@@ -112,7 +112,7 @@ class ServiceMachine implements SessionStateMachine {
         }
     }
 
-    /** Reports an event other than a command. The node would only log an exception. */
+    /** Reports an event other than a command. An exception fails the run here, because a real node would only log it. */
     final void tell(final String what, final long id, final Runnable call) {
         replicas.check();
         try {

@@ -34,17 +34,16 @@ import org.jspecify.annotations.Nullable;
  * <p>In each run, nodes crash, pause and restart, disks get full, the network is cut, and clients come and go. The run fails if:
  *
  * <ul>
- *   <li>a command has another result on one of the nodes, sends other events, or leaves another state behind, according to
- *       {@link StateMachine#stateHash}
+ *   <li>the result of a command, its events, or the {@link StateMachine#stateHash} after it differs between the nodes
  *   <li>a state differs after a snapshot was saved and loaded
  *   <li>a rejected command or a query changes the state
  *   <li>a command stops a node, or a timer, a snapshot, or the start or end of a session throws an exception
- *   <li>a result is not that of the {@link #model}
+ *   <li>a result differs from the result of the {@link #model}
  *   <li>no command has a result, because all are rejected or throw an exception
  * </ul>
  *
- * <p>All nodes share one JVM. So they also share static fields and the iteration order of {@code Set.of} and {@code Map.of}, and a difference
- * that comes from these is not found.
+ * <p>All nodes share one JVM. So they also share static fields and the iteration order of {@code Set.of} and {@code Map.of}. The simulation
+ * cannot find differences that these would cause on real machines.
  *
  * <p>Threading: immutable. Each run uses the calling thread only.
  *
@@ -95,14 +94,14 @@ public final class Simulated<C, Q, R> {
     @FunctionalInterface
     public interface Commands<C, Q, R> {
         /**
-         * Sets the commands. Few different values, such as five accounts, let commands meet each other more often.
+         * Sets the commands. Use few different values, such as five accounts, so that commands affect each other more often.
          *
-         * @param commands draws a command. It may use only the given random numbers, so that runs can be repeated
+         * @param commands creates a random command. It may use only the given random numbers, so that runs can be repeated
          */
         Simulated<C, Q, R> commands(Function<? super Random, ? extends C> commands);
     }
 
-    /** Adds queries, which must not change the state. {@code queries} draws one, like {@link Commands#commands}. */
+    /** Adds queries, which must not change the state. {@code queries} creates a random query, like {@link Commands#commands}. */
     public Simulated<C, Q, R> queries(final Function<? super Random, ? extends Q> queries) {
         return new Simulated<>(service.withQueries(queries), runs);
     }
@@ -141,7 +140,8 @@ public final class Simulated<C, Q, R> {
     /**
      * Executes the runs, with the seeds from 1 on.
      *
-     * @throws AssertionError if a run fails; with the problem, the faults that it needs, the call that repeats it, and the page that shows it
+     * @throws AssertionError if a run fails. The message names the problem, the faults that cause it, the call that repeats the run, and a
+     *     page that shows the run
      */
     public void check() {
         quietly(() -> {

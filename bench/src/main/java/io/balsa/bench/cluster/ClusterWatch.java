@@ -12,8 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
- * Queries the status of a cluster's nodes. The connections stay open, because with frequent queries, opening connections would cost the
- * nodes more than answering.
+ * Queries the status of a cluster's nodes. The connections stay open, because a new connection costs a node more than the answer.
  *
  * <p>Threading: one thread; blocks.
  */

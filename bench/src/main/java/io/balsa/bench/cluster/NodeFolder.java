@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  *   .nodes-N.lock   held by the run for as long as it lasts
  * </pre>
  *
- * <p>A run that is killed leaves both behind. The next run in the same place deletes every folder whose lock is free.
+ * <p>A run that is killed leaves the folder and its lock file behind. The next run in the same place deletes every folder whose lock is
+ * free.
  */
 public final class NodeFolder implements AutoCloseable {
     private static final String PREFIX = ".nodes-";

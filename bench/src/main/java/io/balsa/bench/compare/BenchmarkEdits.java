@@ -45,7 +45,7 @@ public final class BenchmarkEdits {
     /**
      * Compares the benchmarks of two arms.
      *
-     * @param ownJar on the class path after the jar of each arm, as for forks
+     * @param ownJar jar of this program; it is on the class path after the jar of each arm, as for forks
      * @return class and method of each benchmark that differs
      * @throws IOException if a jar cannot be read
      */

@@ -220,7 +220,7 @@ public final class Doctor {
         }
     }
 
-    /** Returns whether the kernel shows the addresses of its functions. Without permission, all addresses read as zero. */
+    /** Returns whether the kernel hides the addresses of its functions. Without permission, all addresses read as zero. */
     static boolean hidesKernelSymbols(final Path symbols) {
         try (Stream<String> lines = Files.lines(symbols, StandardCharsets.ISO_8859_1)) {
             return lines.limit(KERNEL_SYMBOLS_READ).allMatch(line -> line.startsWith("0000000000000000 "));

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The reproduced figure, saved as {@code elections.json}.
  *
- * @param schemaVersion {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
+ * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
  * @param commit full hash of the simulated code's commit
  * @param dirty whether the sources differed from it
  * @param seed seed of all trials

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class ElectionSweep {
     private static final double PATIENCE_MS = 20_000;
 
-    /** The paper ran only a tenth of the trials for timeouts with very long elections. This is the same here. */
+    /** Divisor for the number of trials if the timeouts cause very long elections. The paper also ran only a tenth of these trials. */
     private static final int FEWER = 10;
 
     private static final Span ONE_WAY = new Span(0.5, 1.5);

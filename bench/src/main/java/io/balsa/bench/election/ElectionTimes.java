@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Durations of elections, over many trials with the same range of timeouts.
  *
- * @param timeouts such as {@code 150-155}, in ms
+ * @param timeouts range of the timeouts, such as {@code 150-155}, in ms
  * @param trials number of trials; each is one crash of a leader
  * @param elected number of trials that ended with a new leader; the others were given up
  * @param meanMs mean time from the crash until all other nodes know the new leader; {@code null} if a trial was given up

@@ -100,7 +100,7 @@ final class SimulatedServer implements RaftOutput {
 
     @Override
     public void onTermStart(final long index, final long term) {
-        // There is no other log than the core's own table of terms.
+        // The core's table of terms is the only log here.
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.List;
  * @param mostMs longest timeout; if it equals {@code leastMs}, timeouts are not random
  */
 public record Timeouts(int leastMs, int mostMs) {
-    /** The upper graph, with increasing randomness. */
+    /** The timeouts for the upper graph of the paper's figure, with increasing randomness. */
     public static final List<Timeouts> RANDOMNESS = List.of(
             new Timeouts(150, 150),
             new Timeouts(150, 151),
@@ -18,7 +18,7 @@ public record Timeouts(int leastMs, int mostMs) {
             new Timeouts(150, 200),
             new Timeouts(150, 300));
 
-    /** The lower graph, with different lengths of timeouts. Its last line is also the last one of the upper graph. */
+    /** The timeouts for the lower graph, with different lengths of timeouts. Its last line is also the last one of the upper graph. */
     public static final List<Timeouts> SCALE = List.of(
             new Timeouts(12, 24),
             new Timeouts(25, 50),

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 /**
  * Runs benchmarks with the allocation profiler and finds those that allocate.
  *
- * <p>A JVM itself allocates occasionally, mainly while it warms up. Code that allocates does so all the time. So a benchmark over the limit
- * is measured again, each time with longer iterations. It fails only if it exceeds the limit every time.
+ * <p>A JVM itself allocates occasionally, mainly while it warms up. Code that allocates does so all the time. So a benchmark that exceeds
+ * the limit is repeated several times, with longer and longer iterations. It fails only if it exceeds the limit every time.
  *
  * <p>Threading: one thread; the benchmarks run in separate JVMs, one after the other.
  */
@@ -49,7 +49,7 @@ public final class AllocationGate {
      *
      * @param settings which benchmarks, how often and how long
      * @param brief whether each benchmark runs only with the first value of each parameter
-     * @param directory for JMH's results and logs, and for flame graphs
+     * @param directory directory for JMH's results and logs, and for flame graphs
      */
     public AllocationGate(final BenchSettings settings, final boolean brief, final Path directory) {
         this.settings = settings;

@@ -31,7 +31,7 @@ public class DurableRequestBenchmark {
 
     private final UnsafeBuffer payload = new UnsafeBuffer(new byte[PAYLOAD_BYTES]);
 
-    /** What is sent. */
+    /** The kind of request to send. */
     @Param
     public Request request;
 

@@ -10,8 +10,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An endless log that is generated while it is read. It contains one session and its commands. It can also set the clock of the cluster: then
- * a millisecond passes before each command.
+ * An endless log that is generated while it is read. It contains one session and its commands. It can also contain time entries, which
+ * advance the clock by one millisecond before each command.
  *
  * <p>Threading: one thread.
  */

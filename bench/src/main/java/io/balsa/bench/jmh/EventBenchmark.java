@@ -38,7 +38,7 @@ import org.openjdk.jmh.annotations.TearDown;
 public class EventBenchmark {
     private static final int CLIENTS = 1_000;
     private static final int EVENT_BYTES = 64;
-    /** This is less than the default, because there are many clients with little to send. */
+    /** Buffer size of each client. It is less than the default, because there are many clients with little to send. */
     private static final int CLIENT_BUFFER_BYTES = 16 << 10;
 
     private static final long LONGEST_WAIT_NS = TimeUnit.SECONDS.toNanos(1);

@@ -22,7 +22,7 @@ public final class Handicap {
         return "-D" + PROPERTY + "=" + share;
     }
 
-    /** Returns, after an operation, whether to run it again. */
+    /** Returns whether the operation that has just ended must run again. */
     static boolean again() {
         if (SHARE == 0) {
             return false;

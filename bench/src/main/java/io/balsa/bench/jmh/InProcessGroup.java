@@ -112,8 +112,9 @@ final class InProcessGroup {
     long elect() {
         leader.stepDown();
         for (final Raft core : cores) {
-            // The followers must miss the leader first. Otherwise they would reject the vote request, because they
-            // have just heard from it.
+            // The followers must first time out on the leader. Otherwise they would reject the vote request, because
+            // they have just heard
+            // from it.
             core.forgetLeader();
         }
         leader.campaign();

@@ -98,7 +98,7 @@ public final class JmhSuite {
     /**
      * The results of the benchmarks.
      *
-     * @param measured in the order in which they ran
+     * @param measured the results, in the order in which they ran
      * @param failures one line for each benchmark that failed or whose JVM ended, with the reason
      */
     public record Outcome(List<MicroRecord> measured, List<String> failures) {}

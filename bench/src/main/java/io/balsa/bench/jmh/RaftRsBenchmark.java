@@ -64,7 +64,7 @@ public class RaftRsBenchmark {
         @Param({"3+1", "5+2", "7+3"})
         public String members;
 
-        /** Why. */
+        /** The reason for the campaign. */
         @Param
         public Campaign campaign;
 

@@ -35,10 +35,10 @@ public class ReadModeBenchmark {
     }
 
     private static final int PAYLOAD_BYTES = 16;
-    /** The maximum age that means a lease read in the protocol. */
+    /** Value of the maximum age that selects a lease read in the protocol. */
     private static final long BY_LEASE = -1;
 
-    /** What is sent. */
+    /** The kind of request to send. */
     @Param
     public Request request;
 

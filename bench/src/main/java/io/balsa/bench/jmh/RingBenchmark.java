@@ -24,7 +24,7 @@ import org.openjdk.jmh.annotations.State;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class RingBenchmark {
-    /** Large enough for the largest batch with the largest payloads. */
+    /** Size of each ring; enough for the largest batch with the largest payloads. */
     private static final int RING_BYTES = 1 << 25;
 
     /** Bytes of a command, and of a reply. */

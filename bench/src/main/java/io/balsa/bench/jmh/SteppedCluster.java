@@ -30,7 +30,10 @@ final class SteppedCluster implements AutoCloseable {
     private static final long NS_PER_CYCLE = 20_000;
     /** A minute of simulated time. */
     private static final int MAX_CYCLES = 3_000_000;
-    /** Small, so that the same memory is used again. The cost of new pages depends on other programs on the machine. */
+    /**
+     * Size of a log segment. It is small, so that the same memory is used again. The cost of new pages depends on other programs on the
+     * machine.
+     */
     private static final int SEGMENT_BYTES = 4 << 20;
     /** Bytes of log between two snapshots. */
     private static final int SNAPSHOT_BYTES = 4 * SEGMENT_BYTES;

@@ -26,7 +26,7 @@ import org.agrona.CloseHelper;
  * <p>Threading: one owner.
  */
 final class ThreadedCluster implements AutoCloseable {
-    /** Enough for the clients of every benchmark. */
+    /** Maximum number of clients; enough for every benchmark. */
     private static final int MOST_CLIENTS = 1_024;
 
     private static final int FIRST_PORT = 17_600;
@@ -46,7 +46,7 @@ final class ThreadedCluster implements AutoCloseable {
     /**
      * Starts the nodes. Snapshots limit the size of the log, if the state machine supports them.
      *
-     * @param folder for the data of the nodes; this cluster deletes it
+     * @param folder folder for the data of the nodes; this cluster deletes it
      * @param size number of members
      * @param commandBytes typical size of a command
      */

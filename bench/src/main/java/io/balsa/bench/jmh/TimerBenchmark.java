@@ -45,7 +45,7 @@ public class TimerBenchmark {
     private static final int COMMAND_BYTES = 16;
     private static final long INITIAL_REPLY_BYTES = 1 << 20;
 
-    /** What happens. */
+    /** Whether the timers expire or are renewed. */
     @Param
     public Use use;
 

@@ -47,7 +47,7 @@ public class WriteWayBenchmark {
         DIRECT_DSYNC
     }
 
-    /** How. */
+    /** The way of writing that is measured. */
     @Param
     private Way way;
 

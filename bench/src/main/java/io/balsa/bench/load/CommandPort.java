@@ -31,7 +31,7 @@ public interface CommandPort {
         /**
          * Reports the result of a command.
          *
-         * @param tag as given to {@link CommandPort#offer}
+         * @param tag tag of the command, as given to {@link CommandPort#offer}
          * @param failure null if the command was committed, applied and answered as expected
          */
         void onAnswer(long tag, @Nullable String failure);

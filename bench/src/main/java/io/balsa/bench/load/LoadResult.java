@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The results of a load generator.
  *
  * @param intended commands that were due in the measured part; for a closed loop, the commands sent
- * @param answered those of them that were answered before the end of the measured part
+ * @param answered intended commands that were answered before the end of the measured part
  * @param unanswered commands of the whole load that were never answered
  * @param refused commands of the whole load that were answered with a failure
  * @param firstRefusal the first of these failures

@@ -12,7 +12,7 @@ public record LoadWindow(long startNs, long measureFromNs, long endNs, long drai
     /**
      * Creates a window.
      *
-     * @param startNs on the monotonic clock
+     * @param startNs start of the load, on the monotonic clock
      */
     public static LoadWindow of(final long startNs, final long warmupNs, final long measuredNs, final long drainNs) {
         final long measureFromNs = startNs + warmupNs;

@@ -13,9 +13,9 @@ import java.util.function.Consumer;
  * {@code pwrite} and {@code fdatasync} on a preallocated file on the same disk.
  *
  * <p>A turn of many writers fills a segment. So each turn starts one segment and creates the next one. The time counts from the end of the
- * first sync to the end of the last. The minimal loop then writes the same number of bytes with each sync. Writers either overlap or run in
- * step. If they overlap, half of them append while the others' sync runs. If they all run at the same moment, all of them append after each
- * sync, and the disk waits during this time.
+ * first sync to the end of the last. The minimal loop then writes the same number of bytes with each sync. Writers run in one of two
+ * patterns. If they overlap, half of them append while the others' sync runs. If they all run at the same moment, all of them append after
+ * each sync, and the disk waits during this time.
  */
 public final class SyncComparison {
     private static final int ROUNDS = 20;

@@ -58,7 +58,10 @@ final class WaitingWriters implements AutoCloseable {
         start(segments, segments.idleStrategy());
     }
 
-    /** The sync agent stores errors and never throws them. Other errors make the log fail, and therefore the next sync. */
+    /**
+     * Starts the thread of an agent. The sync agent stores errors and never throws them. Other errors make the log fail, and therefore the
+     * next sync.
+     */
     private void start(final Agent work, final IdleStrategy idleStrategy) {
         final AgentRunner runner = new AgentRunner(idleStrategy, error -> {}, null, work);
         runners.add(runner);

@@ -24,7 +24,7 @@ public record PeersPlan(
         int rounds,
         List<PeerLoad> loads,
         double seconds) {
-    /** In this time, the JVM compiles most of the code. */
+    /** Length of the first warm-up. In this time, the JVM compiles most of the code. */
     private static final double FIRST_WARMUP_SECONDS = 12;
 
     /** The same for loads on a store, which run much more code. */

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of a run so far.
  *
- * @param startedAt in UTC, in ISO 8601 format
+ * @param startedAt start time in UTC, in ISO 8601 format
  * @param missing requested systems that could not be built
  * @param probes measurements of the disk and the loopback network, before the first trial and after the last
  * @param stalls how often busy cores stood still before the first trial; null in runs of older versions
- * @param trials in order of time
+ * @param trials the trials, in order of time
  */
 public record PeersRecord(
         int schemaVersion,

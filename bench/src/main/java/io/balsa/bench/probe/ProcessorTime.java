@@ -41,8 +41,8 @@ public record ProcessorTime(long busy, long stolen, long total, long throttledNs
     /**
      * Parses the kernel's text.
      *
-     * @param statistics as in {@code /proc/stat}
-     * @param quota as in a control group's {@code cpu.stat}; empty without one
+     * @param statistics the counters, as in {@code /proc/stat}
+     * @param quota the counters of the quota, as in a control group's {@code cpu.stat}; empty without one
      */
     static ProcessorTime parse(final String statistics, final String quota, final long atNs) {
         final String[] fields = statistics.lines().findFirst().orElse("").split(" +", -1);

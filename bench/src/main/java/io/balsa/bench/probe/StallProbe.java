@@ -12,11 +12,11 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether busy cores stall. One thread for each core counts, and another one syncs the disk, like nodes under load. An idle machine
- * does not show such stalls, because a host that limits processor time only stops programs that use much of it.
+ * Checks whether busy cores stall. To imitate nodes under load, one thread per core runs a busy loop, and another thread syncs the disk. An
+ * idle machine does not show such stalls, because a host that limits processor time only stops programs that use much of it.
  */
 public final class StallProbe {
-    /** Shorter gaps are normal: threads take turns on every system. */
+    /** Shortest pause that counts as a stall. Shorter pauses are normal, because threads share cores on every system. */
     private static final long SHORTEST_NS = 5_000_000;
 
     /** The default period of processor quotas on Linux. */
@@ -41,7 +41,7 @@ public final class StallProbe {
     /**
      * Keeps all cores and the disk busy for a given time.
      *
-     * @param directory on the disk that runs write to
+     * @param directory a directory on the disk that runs write to
      * @throws IOException if the disk fails
      * @throws InterruptedException when the caller is to stop
      */

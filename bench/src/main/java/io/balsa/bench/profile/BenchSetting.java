@@ -76,7 +76,7 @@ public enum BenchSetting {
     JMH_FORKS("jmh.forks", Kind.COUNT, "2"),
     /** Unmeasured iterations in each JVM. */
     JMH_WARMUP_ITERATIONS("jmh.warmup.iterations", Kind.COUNT, "3"),
-    /** Measured iterations in each. */
+    /** Number of measured iterations in each JVM. */
     JMH_ITERATIONS("jmh.iterations", Kind.COUNT, "5"),
     /** Length of each iteration. */
     JMH_ITERATION_MS("jmh.iteration.ms", Kind.COUNT, "300"),
@@ -97,7 +97,7 @@ public enum BenchSetting {
      * its progress.
      */
     COMPARE_WARMUP_ITERATIONS("compare.warmup.iterations", Kind.COUNT, "14"),
-    /** Measured iterations in each. */
+    /** Number of measured iterations in each fork. */
     COMPARE_ITERATIONS("compare.iterations", Kind.COUNT, "10"),
     /** Length of each iteration. */
     COMPARE_ITERATION_MS("compare.iteration.ms", Kind.COUNT, "100"),

@@ -17,7 +17,7 @@ public final class BenchSettings {
     /**
      * Checks values and adds defaults for missing ones.
      *
-     * @param given by key
+     * @param given the values, by key
      * @throws ProfileException if a key is unknown or a value is invalid
      */
     public static BenchSettings of(final Map<String, String> given) throws ProfileException {

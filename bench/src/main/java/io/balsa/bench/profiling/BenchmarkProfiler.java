@@ -91,7 +91,7 @@ public final class BenchmarkProfiler {
         }
     }
 
-    /** JMH writes the recording to a folder named after the benchmark. */
+    /** Finds the recording. JMH writes the recording to a folder named after the benchmark. */
     private static Path recordingIn(final Path recordings, final ForkPlan plan) throws IOException {
         try (Stream<Path> files = Files.walk(recordings)) {
             return files.filter(file -> file.toString().endsWith(".jfr"))

@@ -86,7 +86,7 @@ public final class CommitTimes implements CommandPort, CommandPort.AnswerHandler
     /**
      * Finds the slowest commits.
      *
-     * @param percentile above 0 and below 100; 99 selects the slowest 1%
+     * @param percentile the percentile, above 0 and below 100; 99 selects the slowest 1%
      * @throws IOException if no commit is slower than this percentile
      */
     public Tail tail(final double percentile) throws IOException {

@@ -25,8 +25,8 @@ public final class Intervals {
         final long[][] stretches = new long[fromNs.length][];
         for (int i = 0; i < fromNs.length; i++) {
             if (toNs[i] < fromNs[i]) {
-                throw new IllegalArgumentException(
-                        "ends before it begins: stretch=" + i + ", fromNs=" + fromNs[i] + ", toNs=" + toNs[i]);
+                throw new IllegalArgumentException("an interval ends before it begins: interval=" + i + ", fromNs="
+                        + fromNs[i] + ", toNs=" + toNs[i]);
             }
             stretches[i] = new long[] {fromNs[i], toNs[i]};
         }

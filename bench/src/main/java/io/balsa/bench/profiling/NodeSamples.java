@@ -6,7 +6,7 @@ import java.nio.file.Path;
 /**
  * The samples of a node under load.
  *
- * @param role {@code leader} or {@code follower}
+ * @param role role of the node: {@code leader} or {@code follower}
  * @param nodeId id of the node
  * @param event sampled event
  * @param recording file with the samples

@@ -47,8 +47,8 @@ public record StackDiff(
     /**
      * Compares two profiles.
      *
-     * @param stacksA at least one sample
-     * @param stacksB at least one sample
+     * @param stacksA profile A, with at least one sample
+     * @param stacksB profile B, with at least one sample
      */
     public static StackDiff of(final Stacks stacksA, final Stacks stacksB) {
         final Node root = new Node("all");

@@ -47,8 +47,8 @@ public final class Stacks {
     /**
      * Adds one or more samples of a stack.
      *
-     * @param stack at least one frame
-     * @param weight above 0
+     * @param stack the stack, with at least one frame
+     * @param weight weight of the samples, above 0
      */
     public void add(final String stack, final long weight) {
         if (stack.isEmpty() || weight <= 0) {

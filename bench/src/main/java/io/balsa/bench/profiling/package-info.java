@@ -18,14 +18,15 @@
  * <p>A profiler slows a program down. So these measurements are never used for comparisons or verdicts. Profiled benchmarks run in separate
  * forks, after all scored ones.
  *
- * <p>The slowest commits. A flame graph of the whole time mostly shows typical commands, and hides why the slowest 1% are slow. So the load
- * records when each command was sent and answered. A flame graph of the slowest commits only uses samples taken while a command slower than
- * a given percentile was in progress. This needs a common clock. The profiler uses {@code CLOCK_MONOTONIC}, which all processes of a
- * machine share, and which {@link java.lang.System#nanoTime} reads on Linux. A recording with another clock is rejected.
+ * <p><b>The slowest commits.</b> A flame graph of the whole time mostly shows typical commands, and hides why the slowest 1% are slow. So
+ * the load records when each command was sent and answered. A command is slow if it took longer than a given percentile. The flame graph of
+ * the slowest commits uses only samples that were taken while such a command was in progress. This needs a common clock. The profiler uses
+ * {@code CLOCK_MONOTONIC}, which all processes of a machine share, and which {@link java.lang.System#nanoTime} reads on Linux. A recording
+ * with another clock is rejected.
  *
- * <p>Differential flame graphs. The profiler's library draws all other flame graphs, but its differential one has two problems. It compares
- * counts, which depend on the length of a run, and it leaves out frames that only the first profile has. {@link
- * io.balsa.bench.profiling.StackDiff} compares shares and shows all frames.
+ * <p><b>Differential flame graphs.</b> The profiler's library draws all other flame graphs, but its differential one has two problems. It
+ * compares counts, which depend on the length of a run, and it leaves out frames that only the first profile has.
+ * {@link io.balsa.bench.profiling.StackDiff} compares shares and shows all frames.
  */
 @NullMarked
 package io.balsa.bench.profiling;

@@ -10,8 +10,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * A latency as a multiple of the machine's limit. The speed of a disk drifts, so a load has two limits: one from the last probe before it
- * and one from the first probe after it. If they differ, the multiple is a range.
+ * A latency as a multiple of the machine's limit. The speed of a disk drifts, so a load has two limits. One comes from the last probe
+ * before the load, the other from the first probe after it. If they differ, the multiple is a range.
  */
 final class LimitMultiple {
     private static final String NONE = "-";

@@ -14,7 +14,7 @@ public final class LimitReport {
     /**
      * Renders the probes.
      *
-     * @param probes at least one
+     * @param probes the probes, at least one
      */
     public static String render(final List<MachineProbe> probes) {
         final Table table = new Table(

@@ -36,8 +36,8 @@ final class RunTiles {
     }
 
     /**
-     * Adds tiles for the closed loops with the fewest and the most outstanding commands; without closed loops, for the highest rate that
-     * was kept.
+     * Adds tiles for the closed loops with the fewest and the most outstanding commands. Without closed loops, adds a tile for the highest
+     * sustained rate.
      */
     private void loads() {
         final List<LoadRecord> closed = measured(LoadRecord.Kind.CLOSED);
@@ -121,8 +121,8 @@ final class RunTiles {
     }
 
     /**
-     * JMH itself allocates a little in each iteration. With long operations, this gives many bytes per operation, although the benchmark allocates
-     * nothing.
+     * Adds the tile for allocation. JMH itself allocates a little in each iteration. With long operations, this gives many bytes per
+     * operation, although the benchmark allocates nothing.
      */
     private void allocation() {
         final List<MicroRecord> steady = run.benchmarks().stream()

@@ -103,7 +103,7 @@ final class StageBars {
         return group.partsNs().get(0);
     }
 
-    /** The sync may take longer than the command. */
+    /** Returns the end of the bar for the leader's sync. The sync may take longer than the command. */
     private static double endOfBeside(final StageRecord load, final StageRecord.Group group) {
         double endNs = 0;
         for (int i = 0; i < load.parts().size(); i++) {

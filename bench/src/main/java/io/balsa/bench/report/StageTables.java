@@ -38,7 +38,7 @@ final class StageTables {
         return table;
     }
 
-    /** The time outside is a difference of means, which is valid only over all commands. */
+    /** Returns the time outside the leader. It is a difference of means, which is valid only over all commands. */
     private static String outside(final RunRecord run, final StageRecord stages) {
         for (final LoadRecord load : run.loads()) {
             final LoadRecord.Numbers numbers = load.numbers();

@@ -13,7 +13,7 @@ import java.util.List;
 final class AddedFields {
     private static final int NODES = 3;
 
-    /** Start of the only problem that was a regression before {@code regressions} existed. */
+    /** Start of the text that marks a regression in old runs, which have no field {@code regressions}. */
     private static final String ALLOCATES = "a benchmark of the commit path allocates";
 
     private AddedFields() {}

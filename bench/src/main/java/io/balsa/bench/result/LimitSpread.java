@@ -14,7 +14,7 @@ public record LimitSpread(long lowestNs, long medianNs, long highestNs) {
     /**
      * Returns the range over all probes.
      *
-     * @param probes at least one
+     * @param probes the probes, at least one
      */
     public static LimitSpread of(final List<MachineProbe> probes) {
         final long[] limits = probes.stream()

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One load on the cluster, and its results.
  *
- * @param name such as {@code closed-16} or {@code open-10000}; also the tag in the {@code .hlog}
+ * @param name name of the load, such as {@code closed-16} or {@code open-10000}; also the tag in the {@code .hlog}
  * @param kind CLOSED or OPEN
  * @param outstanding commands kept outstanding by a closed loop, 0 for an open one
  * @param ratePerSecond intended rate of an open loop, 0 for a closed one

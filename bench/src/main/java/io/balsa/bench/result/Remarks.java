@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  * Finds results that were distorted by the machine. Such results are shown with a remark and are not added to the history.
  */
 public final class Remarks {
-    /** If more than this share of the processor time is withheld, the slowest commands of a load are those that waited for a processor. */
+    /**
+     * Largest acceptable share of processor time that the host withholds. Above it, the highest latencies mainly show waits for a
+     * processor.
+     */
     private static final double MOST_REFUSED = 0.02;
 
     /** If other programs use more than this share, the nodes had to wait for them. */

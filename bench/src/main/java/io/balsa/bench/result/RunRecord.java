@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run, saved as {@code run.json}. These fields are the file's format. A test checks that results/README.md documents each of them.
  *
- * @param schemaVersion {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
+ * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
  * @param id name of the run's directory
- * @param startedAt in UTC, ISO 8601
+ * @param startedAt start time in UTC, ISO 8601
  * @param durable whether the nodes synced before they acknowledged
- * @param cluster that was measured
+ * @param cluster the cluster that was measured
  * @param problems what could not be measured or went wrong; empty if there were no problems
- * @param regressions those of the problems that are faults of the measured build, such as a benchmark that allocates although it must not
+ * @param regressions the problems that are faults of the measured build, such as a benchmark that allocates although it must not
  * @param settings effective values of the profile's {@code bench.properties}
  * @param nodeProperties effective settings of each node, without its id and addresses
  * @param hiccup how late sleeping threads woke up on the idle machine

@@ -26,7 +26,7 @@ public record StageRecord(
     /**
      * One stage.
      *
-     * @param name such as {@code followers}
+     * @param name name of the stage, such as {@code followers}
      * @param parallel whether it runs in parallel with the others and is not included in the total
      */
     public record Part(String name, boolean parallel, LatencySummary latency) {}

@@ -12,8 +12,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs open loops at increasing rates, to find the highest rate at which a percentile of the response time meets an objective. A missed
- * rate is expected here and does not make the run invalid.
+ * Runs open loops at increasing rates. It finds the highest rate at which a given percentile of the response time stays below a limit. A
+ * missed rate is expected here and does not make the run invalid.
  */
 final class KneeSweep {
     private static final double NS_PER_MS = 1e6;

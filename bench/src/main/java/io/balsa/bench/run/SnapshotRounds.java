@@ -113,7 +113,7 @@ public final class SnapshotRounds implements AutoCloseable {
     /**
      * Runs both loads.
      *
-     * @param number from 1; every second round starts with the snapshot
+     * @param number number of the round, from 1; every second round starts with the snapshot
      * @throws IllegalStateException if a load failed or the leader cannot write its snapshot
      */
     public Round run(final int number) throws IOException, InterruptedException {

@@ -15,7 +15,8 @@ import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * Splits the time of commands in a measured window into stages, over all commands and for groups of commands with a similar total time.
+ * Splits the time of commands into stages. It does this for all commands of a measured window, and for groups of commands with a similar
+ * total time.
  *
  * <p>Groups use means, because only means of the stages add up to the mean of the total. The groups show how the slowest commands differ
  * from the rest.
@@ -43,8 +44,8 @@ public final class StageBreakdown {
     /**
      * Uses the commands whose request was read within a window.
      *
-     * @param fromNs inclusive, on the monotonic clock of the machine
-     * @param untilNs exclusive
+     * @param fromNs start of the window, inclusive, on the monotonic clock of the machine
+     * @param untilNs end of the window, exclusive
      */
     public StageBreakdown(final StageFile file, final long fromNs, final long untilNs) {
         this.file = file;

@@ -54,12 +54,15 @@ public enum StagePart {
         };
     }
 
-    /** Returns the end of the leader's own sync, limited to the wait for a quorum. It divides this wait into two stages. */
+    /**
+     * Returns the time that divides the wait for a quorum into two stages. It is the end of the leader's own sync, or the nearest time
+     * within that wait.
+     */
     private static long ownNs(final StageSample sample) {
         return Math.min(Math.max(sample.durableNs(), sentNs(sample)), sample.committedNs());
     }
 
-    /** If the leader alone is a quorum, an entry may be sent after its commit, or never. */
+    /** Returns the time at which the entry was sent. If the leader alone is a quorum, an entry may be sent after its commit, or never. */
     private static long sentNs(final StageSample sample) {
         return sample.sentNs() == StageSample.NEVER
                 ? sample.appendedNs()

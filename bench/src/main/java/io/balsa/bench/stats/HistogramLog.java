@@ -28,7 +28,7 @@ public final class HistogramLog {
     /**
      * Writes intervals in order.
      *
-     * @param intervals with tags and time stamps, at least one
+     * @param intervals the histograms, with tags and time stamps, at least one
      * @throws IOException if the file cannot be written
      */
     public static void write(final Path file, final List<Histogram> intervals) throws IOException {

@@ -6,7 +6,7 @@ import org.HdrHistogram.AbstractHistogram;
  * The printed and saved figures of a latency distribution.
  *
  * @param count count of recorded latencies
- * @param meanNs for information only; no verdict uses it
+ * @param meanNs the mean, for information only; no verdict uses it
  */
 public record LatencySummary(long count, double meanNs, long p50Ns, long p90Ns, long p99Ns, long p999Ns, long maxNs) {
     /** Returns the summary of a histogram in nanoseconds. */

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes Conscrypt, which calls BoringSSL, the first security provider. Balsa itself does not know it, and takes the first provider. */
+/**
+ * Makes Conscrypt, which calls BoringSSL, the first security provider. Balsa does not depend on Conscrypt, and simply uses the first
+ * provider.
+ */
 public final class Conscrypt {
     private static final String PROVIDER = "org.conscrypt.OpenSSLProvider";
 

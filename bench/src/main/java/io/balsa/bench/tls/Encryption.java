@@ -2,7 +2,7 @@ package io.balsa.bench.tls;
 
 /** How all connections of a cluster and of its client are encrypted. */
 public enum Encryption {
-    /** Not at all. */
+    /** No encryption. */
     PLAIN("plain"),
     /** TLS 1.3 with the provider of the JDK. */
     JDK("TLS, JDK"),

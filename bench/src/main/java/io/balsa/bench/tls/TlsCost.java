@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
 /**
  * The results of all rounds.
  *
- * @param rounds at least one; each has the same kinds of encryption, including {@link Encryption#PLAIN}
+ * @param rounds the rounds, at least one; each has the same kinds of encryption, including {@link Encryption#PLAIN}
  */
 public record TlsCost(List<Map<Encryption, Turn>> rounds) {
     /**

@@ -25,7 +25,8 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a cluster for each kind of encryption, and loads one at a time. All clusters keep running, so each turn finds compiled code.
+ * Runs a cluster for each kind of encryption, and loads one at a time. All clusters keep running, so their code stays compiled between
+ * turns.
  *
  * <p>Threading: one thread. A shutdown hook stops the clusters, so that Ctrl-C leaves no nodes and no data behind.
  */

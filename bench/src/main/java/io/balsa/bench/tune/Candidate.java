@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 /**
  * A profile with changes.
  *
- * @param name within a search
+ * @param name name that is unique within a search
  * @param changes new levels, by the name of the factor; empty for the profile itself
  */
 record Candidate(String name, Map<String, Level> changes) {

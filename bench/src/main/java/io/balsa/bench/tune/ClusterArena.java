@@ -139,9 +139,9 @@ final class ClusterArena implements Arena, AutoCloseable {
     }
 
     /**
-     * Accepts a rate that was almost kept. A normal run requires that 99% of the commands are answered before the end of the loop. But in a
-     * trial of a few seconds, a single stall at the end delays more than that. All commands are still answered, and their latencies include
-     * the delay, because they count from the intended time of sending.
+     * Accepts an open loop that almost reached its rate. A normal run requires that 99% of the commands are answered before the end of the
+     * loop. But in a trial of a few seconds, a single stall at the end delays more than that. All commands are still answered, and their
+     * latencies include the delay, because they count from the intended time of sending.
      */
     private static void check(final LoadSpec spec, final LoadResult result) {
         final String failure = result.failure(0);
@@ -175,8 +175,8 @@ final class ClusterArena implements Arena, AutoCloseable {
     }
 
     /**
-     * The lock is held until all processes run. Otherwise, the shutdown hook could close a cluster while it starts, and miss some
-     * processes.
+     * Starts the cluster of a trial. The lock is held until all processes run. Otherwise, the shutdown hook could close a cluster while it
+     * starts, and miss some processes.
      */
     private BenchCluster start(final NodeProfile profile, final Path logs) throws IOException {
         synchronized (lock) {

@@ -1,7 +1,7 @@
 package io.balsa.bench.tune;
 
 /**
- * The effect of changing one factor in the screen, over all settings of the others. Effects are natural logarithms of ratios of costs. 0
+ * The effect of changing one factor, averaged over all settings of the other factors. Effects are natural logarithms of ratios of costs. 0
  * means no effect, and below 0 is better, for the throughput too.
  *
  * @param factor its name

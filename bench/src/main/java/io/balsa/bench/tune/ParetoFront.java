@@ -1,6 +1,9 @@
 package io.balsa.bench.tune;
 
-/** Finds the Pareto front: the items for which no other item is at least as good in every figure and better in one. */
+/**
+ * Finds the Pareto front: all items that are not dominated. An item is dominated if another one is better in one figure and not worse in
+ * any.
+ */
 public final class ParetoFront {
     private ParetoFront() {}
 

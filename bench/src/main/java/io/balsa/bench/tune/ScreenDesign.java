@@ -35,7 +35,7 @@ final class ScreenDesign {
     /**
      * Creates a random block. Factors with more than one alternative use the next one in the next block.
      *
-     * @param factors at most {@link #COLUMNS}
+     * @param factors the factors, at most {@link #COLUMNS}
      * @param block number of the block, from 0
      * @return the trials, in the order in which to run them
      */

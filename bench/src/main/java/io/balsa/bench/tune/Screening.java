@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * unreplicated factorials"). Most changes have almost no effect, so the median size of all effects shows the size of the noise.
  *
  * @param effects effects of the alternatives that were tried, by block and factor
- * @param error standard error of an effect, a logarithm
+ * @param error standard error of an effect, on the same logarithmic scale
  * @param margin a larger effect is not noise, with 95% confidence for each
  */
 record Screening(List<Effect> effects, double error, double margin) {
@@ -33,7 +33,7 @@ record Screening(List<Effect> effects, double error, double margin) {
     /** Cost of a change that makes trials fail: the same as if everything took twice as long. */
     private static final double FAILED = Math.log(2);
 
-    /** Smallest number of failed trials that proves a change bad, if all failed with the change and none without it. */
+    /** Minimum number of failed trials to blame a change. All of them must contain the change. */
     private static final int NO_ACCIDENT = 3;
 
     /**

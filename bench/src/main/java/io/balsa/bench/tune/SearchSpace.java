@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
  * Otherwise, three spinning nodes block each other.
  *
  * <p>{@code threading.mode} also decides how a node syncs: on a separate thread, or within the duty cycle, which then waits. How the log
- * writes to the device is not a setting, because the log only has the fastest way. {@link io.balsa.log} has the measurements, and {@code
- * WriteWayBenchmark} repeats them on this machine.
+ * writes to the device is not a setting, because the log only has the fastest way. {@link io.balsa.log} explains the choice, and
+ * {@code WriteWayBenchmark} measures the alternatives on this machine.
  */
 public final class SearchSpace {
     /** Number of busy threads: the duty cycle and the sync of each node, and two threads of the load. */

@@ -17,7 +17,7 @@ record TrialLoad(int outstanding, double warmupSeconds, double closedSeconds, do
     private static final double OPEN_SHARE = 0.35;
     private static final double UNMEASURED = 0.2;
 
-    /** More trials are better than longer ones, if each trial is warm and long enough to show high latencies. */
+    /** Target number of trials. More trials are better than longer ones, if each trial is warm and long enough to show high latencies. */
     private static final double TRIALS = 70;
 
     private static final double SHORTEST = 3.5;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param phase phase of the search
  * @param round round within the phase, from 1; the trials of a round took turns
  * @param candidate name of the candidate; the profile runs under its own name, and in the confirmation also with {@code again} added
- * @param changes to the profile, by the name of the factor
- * @param startedAt UTC, ISO 8601
+ * @param changes changes to the profile, by the name of the factor
+ * @param startedAt start time in UTC, ISO 8601
  * @param seconds duration, including the start of the nodes
  * @param figures results; null if the trial failed
  * @param failure why there are no results, or null

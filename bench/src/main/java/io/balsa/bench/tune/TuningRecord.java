@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  * One search, saved as {@code tuning.json}. These fields are the file's format. A test checks that results/README.md documents each of
  * them.
  *
- * @param schemaVersion {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
+ * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
  * @param id name of the search's directory
- * @param startedAt in UTC, ISO 8601
+ * @param startedAt start time in UTC, ISO 8601
  * @param minutes requested duration
  * @param seed seed of all random orders
  * @param from the profile to improve

@@ -44,7 +44,7 @@ class IntervalsTest {
     void shouldRejectAnIntervalWhenItEndsBeforeItStarts() {
         assertThatThrownBy(() -> Intervals.union(new long[] {5}, new long[] {4}))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("ends before it begins: stretch=0, fromNs=5, toNs=4");
+                .hasMessage("an interval ends before it begins: interval=0, fromNs=5, toNs=4");
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -22,12 +22,12 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Encodes objects as JSON, with Jackson. Takes records and other classes with fields; annotations of Jackson work.
+ * Encodes objects as JSON, with Jackson. It accepts records and other classes with fields. Jackson's annotations work.
  *
  * <ul>
  *   <li>Equal objects give equal bytes. The elements of a {@code HashMap} or {@code HashSet} are sorted.
- *   <li>Fields count, getters do not. A field that is null, 0 or false is left out. So a new field does not change the encoding until it is
- *       used, and old builds can read what new ones write.
+ *   <li>The codec uses fields and ignores getters. A field that is null, 0 or false is left out. So a new field does not change the
+ *       encoding until it is used, and old builds can read what new ones write.
  *   <li>A field that the class does not have is an error. To let old clients read the results of a newer service, annotate the class of the
  *       results with {@code @JsonIgnoreProperties(ignoreUnknown = true)}.
  *   <li>An object of a sealed interface is written with the simple name of its class. So do not rename these classes.
@@ -39,7 +39,7 @@ import java.util.List;
  */
 public final class JacksonCodec<T> implements Codec<T> {
     /**
-     * Jackson needs more stack for each level when it reads than when it writes. Without a limit, a command could end all nodes with a
+     * Jackson needs more stack for each level when it reads than when it writes. Without a limit, a command could stop all nodes with a
      * {@link StackOverflowError}. A third of the usual stack is enough for this depth.
      */
     private static final int MOST_NESTED = 200;
@@ -85,7 +85,10 @@ public final class JacksonCodec<T> implements Codec<T> {
         }
     }
 
-    /** Jackson has limits only for reading by default. A node could then write a snapshot that no node can load. */
+    /**
+     * Creates a factory with the same limits for reading and writing. By default, Jackson limits only reading. A node could then write a
+     * snapshot that no node can load.
+     */
     private static JsonFactory factory() {
         return JsonFactory.builder()
                 .streamWriteConstraints(StreamWriteConstraints.builder()

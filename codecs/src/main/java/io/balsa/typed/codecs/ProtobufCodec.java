@@ -34,7 +34,7 @@ public final class ProtobufCodec<M extends MessageLite> implements Codec<M> {
         try {
             message.writeTo(output);
         } catch (final IOException e) {
-            throw new IllegalStateException("message does not have the size that it says: bytes=" + bytes.length, e);
+            throw new IllegalStateException("the message has another size than it reports: bytes=" + bytes.length, e);
         }
         return bytes;
     }
@@ -44,7 +44,7 @@ public final class ProtobufCodec<M extends MessageLite> implements Codec<M> {
         try {
             return parser.parseFrom(bytes);
         } catch (final InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("bytes are no such message: length=" + bytes.length, e);
+            throw new IllegalArgumentException("the bytes are not a message of this type: length=" + bytes.length, e);
         }
     }
 }

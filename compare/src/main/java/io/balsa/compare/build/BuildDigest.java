@@ -39,7 +39,7 @@ public final class BuildDigest {
     /**
      * Returns the digest of a build.
      *
-     * @param tree a file, or a directory whose files count with their names and contents
+     * @param tree a file or a directory; the digest covers the names and contents of all files
      * @param releases addresses of libraries that never change, so that their names are enough
      */
     static String of(final Path tree, final List<String> releases) throws IOException {

@@ -11,8 +11,9 @@ import org.apache.commons.statistics.descriptive.Median;
  * The heap memory that an operation allocates, in each arm.
  *
  * <p>JMH and its profilers also allocate memory, a nearly constant amount per iteration. This amount is divided by the number of
- * operations. So if operations are slower, each of them seems to allocate more. A change therefore counts only if the bytes per operation
- * have certainly changed. If the amount is small enough to come from the harness, the bytes per second must have changed as well.
+ * operations. So if operations are slower, each of them seems to allocate more. A change is therefore reported only if the difference in
+ * bytes per operation is statistically significant. If the amount is small enough to come from the harness, the bytes per second must have
+ * changed as well.
  *
  * @param key name of the benchmark, with its parameters
  * @param bytesA bytes per operation in arm A: the median over the forks
@@ -25,13 +26,16 @@ public record AllocationChange(String key, double bytesA, double bytesB, Outcome
 
     private static final double LEAST_SHARE = 0.02;
 
-    /** In bytes per nanosecond: 10 MB in an iteration of 100 ms. JMH and its profilers allocate less than that. */
+    /**
+     * Upper limit for what the harness allocates, in bytes per nanosecond: 10 MB in an iteration of 100 ms. JMH and its profilers allocate
+     * less than that.
+     */
     private static final double MOST_OF_HARNESS = 0.1;
 
     /**
      * Compares the forks of both arms. All must have succeeded, and each arm needs at least one.
      *
-     * @param confidence required for a change; it must be higher if more benchmarks are compared
+     * @param confidence the confidence that is required to report a change; it must be higher if more benchmarks are compared
      */
     static AllocationChange of(
             final String key, final List<ForkRecord> armA, final List<ForkRecord> armB, final double confidence) {

@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Saved forks, with which later forks are compared.
+ * Saved results of forks. Later forks are compared with them.
  *
  * <pre>
  *   results/baselines/FINGERPRINT/NAME/

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the first slow commit in a series, by bisection.
  *
- * <p>Each step compares one commit with the good commit before the series. If the result of a comparison is open, the search stops and
+ * <p>Each step compares one commit with the good commit before the series. If a comparison has no clear result, the search stops and
  * returns the commits that remain.
  */
 public final class Bisection {

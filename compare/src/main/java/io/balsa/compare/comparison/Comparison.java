@@ -34,7 +34,7 @@ public final class Comparison {
     private final ComparisonPlan plan;
     private final Instant startedAt;
 
-    /** Forks that ran earlier: those of a baseline, or of the comparison that is continued. */
+    /** Forks that ran earlier. They belong to a baseline, or to the comparison that is continued. */
     private final List<ForkRecord> earlier = new ArrayList<>();
 
     /**
@@ -83,8 +83,8 @@ public final class Comparison {
     }
 
     /**
-     * Continues a comparison of the same two builds and judges all of its forks. This counts as another look at the same question, see
-     * {@link io.balsa.compare.verdict.Question}. Benchmarks whose result is precise enough do not run again.
+     * Continues a comparison of the same two builds and judges all of its forks. The same question is then tested again, with a stricter
+     * limit; see {@link io.balsa.compare.verdict.Question}. Benchmarks whose result is precise enough do not run again.
      */
     public ComparisonRecord resume(final Arm armA, final Arm armB, final Progress progress)
             throws IOException, InterruptedException {

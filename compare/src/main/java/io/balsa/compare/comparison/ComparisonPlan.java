@@ -16,15 +16,15 @@ import java.util.Map;
  */
 public record ComparisonPlan(
         List<ForkPlan> benchmarks, double seconds, Question question, Map<String, String> settings) {
-    /** Fewer pairs do not give a 95% interval. */
+    /** Minimum number of pairs for a 95% interval. */
     private static final int FEWEST_BLOCKS = 6;
 
     /** Number of verdicts on a benchmark that samples operations: one on its mean, and one on each percentile. */
     private static final int SAMPLED_VERDICTS = 1 + Percentile.values().length;
 
     /**
-     * Returns the fewest pairs that can show a change. If all {@code n} pairs agree, the signed-rank test gives {@code p = 2^(1 - n)}. This
-     * must be small enough for the first step of Holm's adjustment over all verdicts.
+     * Returns the minimum number of pairs that can show a change. If all {@code n} pairs agree, the signed-rank test gives {@code p = 2^(1
+     * - n)}. This must be small enough for the first step of Holm's adjustment over all verdicts.
      */
     int fewestBlocks() {
         final int verdicts = benchmarks.stream()
@@ -42,7 +42,7 @@ public record ComparisonPlan(
         return Math.max(seconds, secondsOf(2 * fewestBlocks()));
     }
 
-    /** Returns the approximate duration of that many forks of each benchmark. */
+    /** Returns the approximate duration of the given number of forks for each benchmark. */
     public double secondsOf(final int forks) {
         return forks * benchmarks.stream().mapToDouble(ForkPlan::seconds).sum();
     }

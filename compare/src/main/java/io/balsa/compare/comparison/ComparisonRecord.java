@@ -13,14 +13,14 @@ import java.util.Map;
  * @param schemaVersion version of this format
  * @param id name of the directory
  * @param kind what was compared
- * @param startedAt UTC, ISO 8601, to the second
- * @param question the question that was asked; each time a comparison is continued, its look increases by one
+ * @param startedAt start time in UTC, ISO 8601, to the second
+ * @param question the question that was asked; its {@code look} increases by one each time the comparison is continued
  * @param elapsedSeconds duration of the comparison
  * @param blocks minimum number of forks that were planned for each arm and benchmark; 0 in old records
  * @param settings all settings of the comparison, by key; empty in old records
  * @param armA the arm that is the reference
  * @param armB the arm that is judged: the verdicts say whether it is slower than {@code armA}
- * @param verdicts one per benchmark and percentile, after Holm's adjustment over all of them
+ * @param verdicts one verdict per benchmark and percentile, after Holm's adjustment over all of them
  * @param allocations one per benchmark
  * @param problems why the comparison is invalid, one reason per line; empty if it is valid
  * @param remarks notes for the reader of the verdicts, one per line
@@ -89,7 +89,7 @@ public record ComparisonRecord(
                 false);
     }
 
-    /** Returns a copy with another reason why the comparison is invalid: it was killed. */
+    /** Returns a copy that is marked as invalid because the comparison was killed. */
     ComparisonRecord cutShort(final String reason) {
         final List<String> troubles = new ArrayList<>(problems);
         troubles.add(reason);
@@ -113,11 +113,11 @@ public record ComparisonRecord(
 
     /** What was compared. */
     public enum Kind {
-        /** Two commits, whose forks took turns. */
+        /** Two commits were compared. Their forks took turns. */
         BRANCHES,
-        /** A build with itself; the forks took turns. */
+        /** A build was compared with itself. The forks took turns. */
         SELF,
-        /** A build with the saved forks of a baseline. */
+        /** A build was compared with the saved forks of a baseline. */
         BASELINE
     }
 

@@ -77,8 +77,8 @@ public final class Judgement {
     }
 
     /**
-     * Returns the reasons why the comparison is invalid: forks that failed, and benchmarks that the baseline lacks or measured in another
-     * way.
+     * Returns the reasons why the comparison is invalid. A fork may have failed. A benchmark may be missing in the baseline, or may have
+     * other settings there.
      */
     private static List<String> problems(final ComparisonRecord begun, final List<ForkRecord> forks) {
         final List<String> problems = failures(forks);

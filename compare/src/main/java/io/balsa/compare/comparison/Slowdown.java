@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A slowdown between two commits. The commit that caused it is still to be found.
+ * A slowdown between two commits. The commit that caused it is not known yet.
  *
- * <p>Smaller slowdowns in between are not of interest. So a commit counts as slow only if it has more than half of the slowdown.
+ * <p>Smaller slowdowns between these commits are ignored. So a commit counts as slow only if it has more than half of the slowdown.
  *
  * @param key name of the verdict that showed the slowdown
  * @param size natural logarithm of the slowdown; 0 if the times did not change, but threads began to sleep

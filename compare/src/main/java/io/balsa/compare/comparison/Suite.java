@@ -71,7 +71,7 @@ public record Suite(Path home, Path jar, Environment environment) {
         return Files.copy(jar, copy, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Returns the sources in this work tree as an arm. */
+    /** Returns the arm that is built from this work tree. */
     public Arm here(final String name) {
         return new Arm(name, "this work tree", environment.commit(), jar, jvmArguments(), environment.dirty());
     }

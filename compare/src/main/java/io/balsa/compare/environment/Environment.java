@@ -7,7 +7,7 @@ import java.util.Locale;
 /**
  * The environment of a measurement, saved as {@code env.json}. A value that the system does not provide is {@value #UNKNOWN}.
  *
- * @param schemaVersion {@link #SCHEMA_VERSION}; increases if a field changes its meaning or is removed
+ * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increases if a field changes its meaning or is removed
  * @param cpuGeneration family and model number of the processor, such as {@code 26-2}; useful if a virtual machine hides the full name
  * @param cores number of processors that the JVM may use
  * @param memoryBytes memory of the machine
@@ -60,7 +60,7 @@ public record Environment(
     /**
      * The JVM of the benchmarks and nodes.
      *
-     * @param version such as 17.0.15+6
+     * @param version version of the JVM, such as 17.0.15+6
      */
     public record Jvm(String name, String vendor, String version) {}
 

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * One side of a comparison.
  *
- * @param name such as {@code A}
+ * @param name name of the arm, such as {@code A}
  * @param label name for the user: a branch or a commit
  * @param commit full hash, or {@code unknown}
  * @param jar the jar with the benchmarks, or the class path of this process

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of one fork; a line of {@code forks.ndjson}.
  *
- * @param schemaVersion {@link #SCHEMA_VERSION}; increases if a field changes its meaning or is removed
+ * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increases if a field changes its meaning or is removed
  * @param block number of the block, from 0. In each block, every arm runs every benchmark once, in random order. Forks of the same block
  *     and benchmark are a pair
  * @param order position of the fork in the whole comparison, from 0
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param parameters parameters of the benchmark, as text
  * @param unit unit of the times, such as {@code ns/op}; less is better
  * @param iterationMs planned length of each iteration in ms; 0 in old records
- * @param startedAt UTC, ISO 8601
+ * @param startedAt start time in UTC, ISO 8601
  * @param seconds duration of the fork, with the start of the JVM
  * @param warmup wall time per operation in each unmeasured iteration
  * @param iterations the measured iterations, in order; empty if the fork failed

@@ -57,7 +57,7 @@ record ForkResult(
                 null);
     }
 
-    /** Returns the metrics with the names of today's JMH. Older versions write a dot before them: {@code ·gc.count}. */
+    /** Returns the metrics with the names that current versions of JMH use. Older versions write a dot before them: {@code ·gc.count}. */
     private static JsonNode withoutDots(final JsonNode metrics) {
         final ObjectNode plain = MAPPER.createObjectNode();
         metrics.properties().forEach(each -> plain.set(each.getKey().replaceFirst("^\\W", ""), each.getValue()));

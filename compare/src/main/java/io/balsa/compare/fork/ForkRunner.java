@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * Runs forks. The forks of one block and benchmark run at the same time.
  *
  * <p>JMH runs inside the fork, so each fork starts only one JVM. The jar of the arm comes first on the class path, and the helper classes
- * of this program come last. So a build can be measured that does not contain these classes.
+ * of this program come last. So the measured build does not have to contain these classes.
  *
  * <p>Threading: one thread. If a fork fails or hangs, its record contains the failure.
  */
 public final class ForkRunner {
-    /** A fork hangs if it takes this many times its planned duration, plus {@link #MORE_PATIENCE}. */
+    /** A fork is considered stuck if it runs longer than its planned duration times this factor, plus {@link #MORE_PATIENCE}. */
     private static final int PATIENCE = 10;
 
     private static final Duration MORE_PATIENCE = Duration.ofMinutes(1);
@@ -36,7 +36,7 @@ public final class ForkRunner {
 
     private final ForkCommand command;
     private final Path scratch;
-    /** Shared by all forks. Generators with the seeds 1, 2 and 3 start with similar numbers. */
+    /** All forks share this generator, because separate generators with the seeds 1, 2 and 3 would start with similar numbers. */
     private final Random random = new Random();
 
     private final Duration morePatience;
@@ -52,7 +52,7 @@ public final class ForkRunner {
         this(ownJar, scratch, MORE_PATIENCE);
     }
 
-    /** Creates a runner. A fork hangs if it takes ten times its planned duration plus {@code morePatience}. */
+    /** Creates a runner. A fork is considered stuck after ten times its planned duration plus {@code morePatience}. */
     public ForkRunner(final Path ownJar, final Path scratch, final Duration morePatience) {
         this.scratch = scratch;
         this.morePatience = morePatience;

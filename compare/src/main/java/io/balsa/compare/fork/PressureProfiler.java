@@ -29,8 +29,8 @@ import org.openjdk.jmh.results.ScalarResult;
  * processor. Pressure is the kernel's pressure stall information. It is omitted if the kernel does not report it. Steal is processor time
  * that the host of a virtual machine did not provide.
  *
- * <p>Sleeps are counted because they depend on the code alone, not on the machine. If a benchmark never sleeps, this detects a single sleep
- * in a thousand operations, which a mean time does not show.
+ * <p>Sleeps are counted because they depend on the code alone, not on the machine. If a benchmark normally never sleeps, the count reveals
+ * one sleep in a thousand operations. The mean time would not show that.
  *
  * <p>Threading: runs on JMH's own thread, between iterations.
  */

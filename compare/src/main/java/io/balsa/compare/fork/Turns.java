@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the iterations of several forks take turns. All forks run at the same time, but only one of them runs an iteration.
+ * Lets the iterations of several forks take turns. All forks exist at the same time, but only one of them runs an iteration.
  *
  * <p>Most disturbances, such as a busy neighbour on the same host, last for seconds. If forks ran one after the other, a disturbance could
  * hit one and miss the next. With turns of a tenth of a second, it hits all forks equally. In each round, every fork runs one iteration, in
@@ -55,7 +55,7 @@ final class Turns implements AutoCloseable {
      * Runs rounds until all forks have ended.
      *
      * @param forks the processes, in the order of their numbers
-     * @param patienceMs how long a fork may send nothing; after that, all forks are given up
+     * @param patienceMs maximum time without a message from a fork; after that, this method fails
      * @throws IOException if a fork sent nothing for that time
      */
     void call(final List<Process> forks, final int patienceMs) throws IOException {
@@ -108,7 +108,7 @@ final class Turns implements AutoCloseable {
         try {
             return fork.getInputStream().read();
         } catch (final SocketTimeoutException e) {
-            throw new IOException("a fork began no iteration and ended none", e);
+            throw new IOException("a fork made no progress in its iterations", e);
         } catch (final IOException e) {
             // The fork ended without a message.
             return -1;

@@ -1,8 +1,8 @@
 /**
  * Runs forks. A fork is one run of a benchmark in its own JVM, and the unit of every comparison.
  *
- * <p>Iterations in one JVM share its heap and its compiled code, so they are not independent measurements. Forks are. Each fork therefore
- * counts once, with the median of its iterations. The forks of a comparison take turns. The result of a fork is a
+ * <p>Iterations in one JVM share its heap and its compiled code, so they are not independent measurements. Different forks are independent.
+ * Each fork therefore gives one value, the median of its iterations. The forks of a comparison take turns. The result of a fork is a
  * {@link io.balsa.compare.fork.ForkRecord}, one line of JSON in {@code forks.ndjson}.
  */
 @NullMarked

@@ -11,13 +11,13 @@ import java.util.Map;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
- * The history of one figure of forks: one point per commit, and the probability that each change comes from the code.
+ * The history of one figure that forks measured. It has one point per commit, and for each change the probability that it is only noise.
  *
- * <p>If a chain of comparisons joins several commits, their values are converted to the machine's speed at the latest measurement. The row
- * therefore does not show how the machine changed between the measurements.
+ * <p>Several commits can be linked by a chain of comparisons. Their values are then scaled to the speed that the machine had at the latest
+ * measurement. The row therefore does not show how the machine changed between the measurements.
  *
  * @param points one point per commit, in order
- * @param steps changes from each commit to the next one that a chain joins to it
+ * @param steps the change from each commit to the next linked commit
  */
 record ChainedRow(List<Point> points, List<Step> steps) {
     /** Half the width of a 95% interval, in standard errors. */

@@ -33,7 +33,7 @@ final class CommitChain {
      * @param halfWidth half the width of its 95% interval
      */
     record Effect(double effect, double halfWidth) {
-        /** A commit against itself. */
+        /** The effect of comparing a commit with itself: no difference. */
         static final Effect NONE = new Effect(0, 0);
 
         private Effect plus(final Effect next) {
@@ -76,7 +76,7 @@ final class CommitChain {
     }
 
     /**
-     * Returns the effects of all joined commits against {@code start}, by name. The result includes {@code start} itself.
+     * Returns the difference between {@code start} and each commit that is linked to it, by name. The result includes {@code start} itself.
      *
      * <p>This is Dijkstra's algorithm, with the widths of the intervals as distances.
      */

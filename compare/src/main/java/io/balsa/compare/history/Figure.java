@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param unit unit of {@code value} and {@code spread}
  * @param better whether less or more is better
  * @param value the number
- * @param spread the majority of the parts are within {@code value} plus or minus this; {@code null} if there was only one part
+ * @param spread most parts are at most this far from {@code value}; {@code null} if there was only one part
  * @param n number of parts, such as forks, intervals of a load, or killed leaders
  */
 public record Figure(

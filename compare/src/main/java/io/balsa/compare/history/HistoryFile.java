@@ -105,8 +105,8 @@ public final class HistoryFile {
     }
 
     /**
-     * Returns the measurements from which the difference between sessions is estimated. These are saved baselines, and forks that were
-     * compared with one, on this machine and Java version, without uncommitted changes.
+     * Returns the measurements that show how much results differ between sessions. These are saved baselines, and forks that were compared
+     * with a baseline. Only results of this machine and Java version are used, and none with uncommitted changes.
      */
     public List<Session> sessions(final Environment machine) throws IOException {
         return read().stream()

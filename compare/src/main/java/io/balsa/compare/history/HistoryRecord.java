@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * One measurement of a commit; a line of {@code history.ndjson}.
  *
- * @param schemaVersion {@link #SCHEMA_VERSION}; increases if a field changes its meaning or is removed
+ * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increases if a field changes its meaning or is removed
  * @param kind type of the measurement
  * @param directory directory of the run or comparison, relative to {@code results}
- * @param measuredAt UTC, ISO 8601
+ * @param measuredAt time of the measurement in UTC, ISO 8601
  * @param profile profile of a run; {@code null} for forks, whose figures do not depend on a profile
  * @param fingerprint name of the hardware
  * @param jvm version
  * @param commit full hash
- * @param committedAt UTC, ISO 8601, or {@code unknown}
+ * @param committedAt time of the commit in UTC, ISO 8601, or {@code unknown}
  * @param subject first line of the commit's message, or {@code unknown}
  * @param dirty whether the sources had uncommitted changes
  * @param figures all measured figures
@@ -53,7 +53,7 @@ public record HistoryRecord(
      * A commit that was measured at the same time, and the difference to it.
      *
      * @param commit full hash
-     * @param effects effects of this commit against that one, by the names of the figures
+     * @param effects differences between this commit and the other one, by the names of the figures
      */
     public record Against(String commit, Map<String, Estimate> effects) {}
 

@@ -30,7 +30,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     private static final Comparator<HistoryRecord> ORDER =
             Comparator.comparing(HistoryRecord::orderedBy).thenComparing(HistoryRecord::measuredAt);
 
-    /** The probability that a history blames any commit although the code did not change. */
+    /** The accepted probability of a false alarm: the history blames a commit although the speed of the code did not change. */
     private static final double ALPHA = 0.05;
 
     /** Runs of different days can differ by up to this much because of the machine. */
@@ -118,7 +118,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
                 .toList();
     }
 
-    /** Returns the steps that are certain after Holm's adjustment over the steps of all rows. */
+    /** Returns the steps that are significant after Holm's adjustment over the steps of all rows. */
     private static Set<Step> certain(final Collection<ChainedRow> rows) {
         final List<Step> steps =
                 rows.stream().flatMap(row -> row.steps().stream()).toList();
@@ -144,8 +144,8 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     }
 
     /**
-     * Returns the changes of runs. Runs are never measured together, so only large and lasting changes are reported, and no commit is
-     * blamed.
+     * Returns the changes between complete benchmark runs. Runs are never measured together, so only large and lasting changes are
+     * reported, and no commit is blamed.
      */
     private static List<Change> ofRuns(final List<Point> points) {
         final double[] logs =

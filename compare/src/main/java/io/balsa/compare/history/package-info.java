@@ -13,11 +13,12 @@
  *
  * <p><b>Finding the commit.</b> The speed of a machine differs from day to day. So a commit is blamed only if it was measured together with
  * another one. {@link io.balsa.compare.history.CommitChain} links the effects of such comparisons, which do not contain the machine's
- * changes. A commit is blamed if the change is larger than the margin of a comparison, and also certain after Holm's adjustment over all
- * figures. If the code did not change, a history blames any commit in at most 1 case of 20. {@code BlameTest} checks this.
+ * changes. A commit is blamed if the change is larger than the margin of a comparison. The change must also be significant after Holm's
+ * adjustment over all figures. If the code did not change, the probability that any commit is blamed is at most 5%. {@code BlameTest}
+ * checks this.
  *
- * <p>Runs are never measured together. For runs, only changes of more than a tenth are reported, if they last for at least three runs. No
- * commit is blamed for them.
+ * <p>Runs are never measured together. For runs, a change is reported only if it exceeds 10% and lasts for at least three runs. No commit
+ * is blamed for them.
  */
 @NullMarked
 package io.balsa.compare.history;

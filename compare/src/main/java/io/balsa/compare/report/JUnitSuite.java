@@ -44,7 +44,7 @@ public final class JUnitSuite {
      * Writes the file.
      *
      * @param name name of the suite
-     * @param startedAt UTC, ISO 8601
+     * @param startedAt start time in UTC, ISO 8601
      * @return the file
      * @throws IOException if the file cannot be written
      */

@@ -86,7 +86,7 @@ public final class ScoreComparison {
                     + " next.");
         }
         return text.append("\n"
-                        + "This is no verdict. The files were measured one after the other, and the speed of a"
+                        + "This is not a verdict. The files were measured one after the other, and the speed of a"
                         + " machine can change more than that of the code.")
                 .append("\nFor a verdict, compare the builds: java -jar versus.jar OLD.jar NEW.jar\n")
                 .toString();

@@ -11,10 +11,10 @@ import org.apache.commons.statistics.descriptive.Median;
  * <p>The method is optimal partitioning (Jackson et al. 2005). Of all ways to divide the series, it returns the one with the lowest cost,
  * where each cut adds a penalty. PELT (Killick, Fearnhead, Eckley 2012) finds the same result, and is faster only for longer series.
  *
- * <p>The cost of a segment is the sum of the distances to its median, divided by the noise. This is the likelihood of double exponential
- * noise, on which a single extreme value has little influence. Such a value does not form a separate segment either, because a segment needs
- * {@value #SHORTEST} values. The noise is estimated from the steps between neighbouring values, because changes of level hardly affect
- * these.
+ * <p>The cost of a segment is the sum of the distances to its median, divided by the noise. This corresponds to noise with a Laplace
+ * distribution, so a single extreme value has little influence. Such a value does not form a separate segment either, because a segment
+ * needs {@value #SHORTEST} values. The noise is estimated from the steps between neighbouring values, because changes of level hardly
+ * affect these.
  */
 public final class ChangePoints {
     /** The fewest values in a segment. */
@@ -26,7 +26,7 @@ public final class ChangePoints {
      */
     private static final double PENALTY = 3;
 
-    /** For normally distributed noise, the mean distance from the middle divided by the median step between neighbours. */
+    /** A ratio for normally distributed noise: the mean distance from the middle, divided by the median step between neighbours. */
     private static final double DEVIATION_PER_STEP = 0.8365;
 
     private ChangePoints() {}
@@ -84,7 +84,10 @@ public final class ChangePoints {
         return DEVIATION_PER_STEP * step;
     }
 
-    /** Returns, for each length, the sum of the distances to the median of that many values from {@code start} on. */
+    /**
+     * Returns the cost of each segment that begins at {@code start}, by length. The cost is the sum of the distances to the segment's
+     * median.
+     */
     private static double[] distances(final double[] series, final int start) {
         final int most = series.length - start;
         final double[] sorted = new double[most];

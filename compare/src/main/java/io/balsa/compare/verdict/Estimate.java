@@ -14,7 +14,7 @@ import java.util.Locale;
  * @param n number of pairs of forks; without pairs, number of forks in the smaller arm
  */
 public record Estimate(double effect, double low, double high, double confidence, double p, int n) {
-    /** Returns the smallest effect in the interval, without its sign; 0 if the interval contains 0. */
+    /** Returns the smallest absolute effect in the interval; 0 if the interval contains 0. */
     public double certain() {
         return Math.max(0, Math.max(low, -high));
     }

@@ -85,8 +85,8 @@ public final class Gate {
     }
 
     /**
-     * Withdraws a change. A benchmark that may be faster only by chance is still not slower. One that may be slower only by chance needs
-     * more forks.
+     * Withdraws a change. If a speed-up may be chance, the benchmark still counts as not slower. If a slowdown may be chance, the benchmark
+     * needs more forks.
      */
     private static Verdict takeBack(
             final Verdict verdict, final Estimate estimate, final double adjusted, final int size) {

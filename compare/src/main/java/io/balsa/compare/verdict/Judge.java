@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers the {@link Question} for one benchmark, and gives the reasons. */
 public final class Judge {
-    /** If a decision needs more than this many times the present forks, the verdict does not recommend it. */
+    /** The verdict recommends more forks only up to this multiple of the present number. */
     private static final int MOST_TIMES_MORE = 10;
 
     /**
-     * Factor for the number of forks at the next look. That look has half the error rate, so it needs more forks for an interval of the
-     * same width.
+     * Factor for the number of forks if the comparison is continued. The next test has half the error rate, so it needs more forks for an
+     * interval of the same width.
      */
     private static final double NEXT_LOOK = 1.3;
 
@@ -121,8 +121,7 @@ public final class Judge {
                 margin,
                 null,
                 List.of(metric + " of B against A: " + estimate, margin.toString()));
-        // If new code waits a little, it may still compute nine tenths of the time. Only its wall time shows the
-        // slowdown.
+        // New code that waits a little may still compute for 90% of the time. Only its wall time shows the slowdown.
         if (twin == null || metric == Metric.WALL_TIME) {
             return verdict;
         }

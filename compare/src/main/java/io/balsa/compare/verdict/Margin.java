@@ -3,8 +3,8 @@ package io.balsa.compare.verdict;
 /**
  * The margin of a verdict, as it is saved. The values are natural logarithms of ratios.
  *
- * @param change an effect is a change if it is certain, and its estimate is larger than this
- * @param equality an effect that is certainly smaller does not count as a slowdown; equal to {@code change}, except in old records
+ * @param change a significant effect is reported as a change if its estimate is larger than this
+ * @param equality an effect that is certainly below this value is not a slowdown; equal to {@code change}, except in old records
  * @param comparisons 0; in old records, the number of comparisons of identical code from which the values were calculated
  */
 public record Margin(double change, double equality, int comparisons) {

@@ -23,10 +23,13 @@ public enum Metric implements Quantity {
         }
     };
 
-    /** An arm computes all the time if its least disturbed forks spend at least this share of the wall time on a processor. */
+    /** Minimum share of processor time in the wall time for code that never waits. It is measured in the least disturbed forks. */
     private static final double LEAST_SHARE = 0.9;
 
-    /** If the share is larger, other threads do part of the work. If the code then waits less for them, only the wall time shows it. */
+    /**
+     * Maximum share of processor time in the wall time. Above it, other threads do part of the work, and only the wall time shows how long
+     * the code waits for them.
+     */
     private static final double LARGEST_SHARE = 1.25;
 
     private final String text;
@@ -46,8 +49,8 @@ public enum Metric implements Quantity {
      * used, which includes waiting. Both arms must pass this check separately. Otherwise, new code that waits could hide its slowdown.
      *
      * <p>A thread that is ready to run but has no processor counts as computing. So a benchmark that never sleeps is recognised on a busy
-     * machine, too. Old records lack this time. But even on a busy machine, some forks are hardly disturbed, so the upper quartile over the
-     * forks decides.
+     * machine, too. Old records do not contain that waiting time. But even a busy machine leaves some forks almost undisturbed, so the
+     * upper quartile of the forks is used.
      */
     static Metric choose(final List<ForkRecord> armA, final List<ForkRecord> armB) {
         return computes(armA) && computes(armB) ? PROCESSOR_TIME : WALL_TIME;

@@ -14,7 +14,7 @@ public final class NoiseHistory {
     /** An empty history. */
     public static final NoiseHistory NONE = new NoiseHistory(List.of(), List.of());
 
-    /** Number of forks in one part of a recording; equal to that of a baseline. */
+    /** Number of forks in one part of a recording. A baseline has the same number. */
     private static final int PIECE = 15;
 
     private final List<List<ForkRecord>> recordings;

@@ -5,7 +5,7 @@ import io.balsa.compare.fork.ForkRecord;
 /**
  * A percentile of the latencies of a fork's operations.
  *
- * <p>Each fork counts once, with its own percentile, so percentiles use the same test as times.
+ * <p>Each fork gives one value, its own percentile. So percentiles use the same test as times.
  *
  * <p>On a shared machine, other processes delay the slowest operations, so high percentiles vary more than the median. Their margins are
  * therefore multiples of the requested one. With 5%, the 99th percentile may be slower by 25%, and the 99.9th by 50%.
@@ -13,9 +13,9 @@ import io.balsa.compare.fork.ForkRecord;
 public enum Percentile implements Quantity {
     /** The median. */
     P50("p50", 50, 1),
-    /** One operation of a hundred takes longer. */
+    /** The 99th percentile: 1% of the operations take longer. */
     P99("p99", 99, 5),
-    /** One operation of a thousand takes longer. */
+    /** The 99.9th percentile: 0.1% of the operations take longer. */
     P999("p99.9", 99.9, 10);
 
     private final String text;

@@ -6,8 +6,8 @@ import java.util.Arrays;
  * Decides whether a benchmark has enough forks. This is the case if its intervals are at most half as wide as their margins; more forks
  * would then change hardly any verdict.
  *
- * <p>Only the width of an interval counts, not its position. A comparison that stops when its result looks good is wrong more often.
- * Stopping at a precise result does not have this problem; {@code ErrorRatesTest} checks this.
+ * <p>The decision uses only the width of an interval, not its position. Stopping as soon as the result looks good would increase the error
+ * rate. Stopping at a precise result does not have this problem; {@code ErrorRatesTest} checks this.
  */
 public final class Precision {
     /** With fewer pairs, even the width of the interval is uncertain. */

@@ -3,15 +3,15 @@ package io.balsa.compare.verdict;
 /**
  * The question of every comparison: is B slower than A by more than a margin?
  *
- * <p>A comparison can be continued with more forks, and is then judged again. This is another look at the same question. Each look can be
- * wrong. So each look has half the error rate of the one before: the first uses 95% intervals, the second 97.5%, the third 98.75%. A 95%
- * interval is wrong on the relevant side in 2.5% of comparisons. The sum of 2.5% + 1.25% + ... stays below 5%.
+ * <p>A comparison can be continued with more forks, and is then judged again. Each judgement is called a <em>look</em>. Each look can give
+ * a wrong answer. So each look has half the error rate of the one before: the first uses 95% intervals, the second 97.5%, the third 98.75%.
+ * A 95% interval is wrong on the relevant side in 2.5% of comparisons. The sum of 2.5% + 1.25% + ... stays below 5%.
  *
  * @param margin the slowdown that the user accepts, as the natural logarithm of a ratio, above 0
  * @param look number of the look at the same comparison, from 1
  */
 public record Question(double margin, int look) {
-    /** Probability that the first look at identical code reports any change. */
+    /** Probability of a false alarm at the first look: a change is reported although the code is identical. */
     static final double ALPHA = 0.05;
 
     /** Confidence of the intervals at the first look. */
@@ -52,7 +52,7 @@ public record Question(double margin, int look) {
         return new Question(other, look);
     }
 
-    /** Returns the probability that this look at identical code reports any change. */
+    /** Returns the probability of a false alarm at this look. */
     public double alpha() {
         return Math.scalb(ALPHA, 1 - look);
     }

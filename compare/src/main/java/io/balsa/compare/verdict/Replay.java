@@ -14,9 +14,9 @@ import java.util.function.ToDoubleFunction;
  * Measures how reliable the verdicts are on a machine. Recorded forks of identical code are judged repeatedly, as if they were new
  * comparisons.
  *
- * <p>A replayed comparison draws random blocks of the recording, with replacement, as many as fit into ten minutes. For each block it is
- * random which of the two identical arms is A. A slowdown is simulated in one of two ways. The times of B are increased in one benchmark. Or
- * B uses the forks of the third arm, which was really slower.
+ * <p>A replayed comparison draws random blocks from the recording, with replacement. It takes as many blocks as fit into ten minutes. In
+ * each block, one of the two identical arms is chosen at random as A. A slowdown is simulated in one of two ways. The times of B are
+ * increased in one benchmark. Or B uses the forks of the third arm, which was really slower.
  */
 public final class Replay {
     /** One of the two identical arms of a recording. */
@@ -25,7 +25,7 @@ public final class Replay {
     /** The other identical arm. */
     public static final String ARM_SAME = "A2";
 
-    /** The arm that is slower by a tenth. Some recordings do not have it. */
+    /** The arm that is 10% slower. Some recordings do not have it. */
     public static final String ARM_SLOW = "SLOW";
 
     /** Duration of a comparison of two arms: ten minutes. */

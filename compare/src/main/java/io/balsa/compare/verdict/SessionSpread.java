@@ -6,15 +6,15 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * The usual difference between measurements of identical code at different times. A comparison with a saved baseline cannot see this
- * difference in its own forks, even if there are many.
+ * The usual difference between measurements of identical code at different times. The forks of a single session do not show this
+ * difference, even if there are many.
  *
  * <p>The model has random effects: the level of a session is the level of the code plus a random deviation. The size of this deviation is
  * estimated from commits that were measured more than once, as the distances of their sessions from their mean. There are few such commits.
  * So the differences between parts of recordings are added, with the weight of {@value #KNOWN} repetitions. If there are too few
- * recordings, a guess takes their place. This is the moderated variance of Smyth 2004, "Linear models and empirical Bayes methods for
- * assessing differential expression in microarray experiments". The noise within the sessions is not subtracted, so the estimate tends to be
- * too large.
+ * recordings, a default value is used instead. This is the moderated variance of Smyth 2004, "Linear models and empirical Bayes methods for
+ * assessing differential expression in microarray experiments". The noise within the sessions is not subtracted, so the estimate tends to
+ * be too large.
  *
  * <p>An interval between two sessions is widened like the prediction interval of a meta-analysis (Higgins, Thompson, Spiegelhalter 2009).
  * The squares of its half widths grow by {@code (t * sigma)^2} for each of the two sessions. Student's t makes the interval wider if there
@@ -28,7 +28,7 @@ public record SessionSpread(double sigma, int repetitions, boolean recorded) {
     private static final int KNOWN = 4;
     private static final double GUESS = Math.log(1.05);
 
-    /** The minimum value from recordings, because a recording may be quiet by chance. */
+    /** Lower limit for the value from recordings, because a recording may have little noise by chance. */
     private static final double LEAST = Math.log(1.01);
 
     /** Squared distances from the means of groups, with the degrees of freedom. */

@@ -15,9 +15,8 @@ final class SharedSpeed {
     private SharedSpeed() {}
 
     /**
-     * Returns whether two groups of forks come from two speeds of the machine. If the forks themselves caused the groups, partners would be
-     * in different groups at the rate of chance. They would then differ by the gap. The machine is the cause if this happens less than half
-     * as often.
+     * Returns whether two groups of forks come from two speeds of the machine. If the forks themselves caused the groups, the two forks of
+     * a pair would often be in different groups. The machine is the cause if that happens less than half as often as expected by chance.
      */
     static boolean madeGroups(final ForkPairs pairs, final Metric metric) {
         final double[] ratios = pairs.logRatios(metric);

@@ -7,7 +7,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.statistics.descriptive.Median;
 
-/** Checks the forks of two arms. It finds defects that make a verdict impossible, and remarks that are merely useful to know. */
+/**
+ * Checks the forks of two arms. It finds defects that make a verdict impossible. It also creates remarks, which do not affect the verdict.
+ */
 final class Stability {
     private Stability() {}
 
@@ -21,8 +23,8 @@ final class Stability {
     /**
      * Returns the reasons why these forks allow no verdict; empty if there are none.
      *
-     * <p>Code becomes faster while it warms up. This is no problem if it is equal in both arms. But the forks were still warming up if the
-     * effect differs between the two halves of the measurement. This difference must be certain, and larger than the margin.
+     * <p>Code becomes faster while it warms up. This is no problem if it is equal in both arms. But if the effect differs between the two
+     * halves of the measurement, the forks were still warming up. This difference must be significant, and larger than the margin.
      */
     static List<String> defects(final ForkPairs pairs, final double margin) {
         final double[] trends = IntStream.range(0, pairs.armA().size())

@@ -14,19 +14,19 @@
  *     UNSTABLE              there are too few forks, or the effect changes during the measurement
  * </pre>
  *
- * <p><b>The error rates.</b> A comparison of identical code calls any benchmark slower in at most 1 case of 40. Code that is slower by more
- * than the margin passes in at most 1 case of 40. With many benchmarks, {@link io.balsa.compare.verdict.Gate} keeps the first rate by
- * Holm's adjustment. If a comparison is continued, each further look has half the error rate of the one before. All looks together are
- * wrong in at most 1 case of 20.
+ * <p><b>The error rates.</b> If the code is identical, the probability that any benchmark is reported as slower is at most 2.5%. If the
+ * code is slower by more than the margin, the probability that it passes is at most 2.5%. With many benchmarks,
+ * {@link io.balsa.compare.verdict.Gate} keeps the first rate by Holm's adjustment. If a comparison is continued, each further look has half
+ * the error rate of the one before. The total error rate of all looks is at most 5%.
  *
  * <p><b>The interval.</b> Each fork is one measurement. Iterations in one JVM share its compiled code and its heap, so they are not
  * independent (Georges, Buytaert, Eeckhout 2007, "Statistically rigorous Java performance evaluation"; Kalibera and Jones 2013, "Rigorous
  * benchmarking in reasonable time").
  *
  * <p>Two forks, one of each arm, run at the same time, and their iterations take turns in random order. They form a pair
- * ({@link io.balsa.compare.verdict.ForkPairs}). A pair counts with one number, the logarithm of the ratio of their times. On a shared
- * machine, other processes, heat and drift change the times far more than a typical regression. But they change both forks of a pair. The
- * random order distributes the rest fairly: with identical code, each number is positive or negative with equal probability.
+ * ({@link io.balsa.compare.verdict.ForkPairs}). Each pair gives one number, the logarithm of the ratio of their times. On a shared machine,
+ * other processes, heat and drift change the times far more than a typical regression. But they change both forks of a pair. The remaining
+ * noise favours neither arm, because the order is random: with identical code, each number is positive or negative with equal probability.
  * {@link io.balsa.compare.verdict.SignedRank} needs no other assumption. Because it uses ranks, a single extreme fork has little influence.
  * No fork is removed; outliers are only labelled ({@link io.balsa.compare.verdict.Outliers}).
  *

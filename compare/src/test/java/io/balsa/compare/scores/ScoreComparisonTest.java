@@ -30,7 +30,7 @@ class ScoreComparisonTest {
         final Path then = scores("then.json", 100, 5);
 
         assertThat(ScoreComparison.read(then, scores("now.json", 120, 5)).render())
-                .contains("Parser.parse{size=8} avgt", "+20.0%", "apart: slower", "This is no verdict.");
+                .contains("Parser.parse{size=8} avgt", "+20.0%", "apart: slower", "This is not a verdict.");
         assertThat(ScoreComparison.read(then, scores("near.json", 104, 5)).render())
                 .contains("overlap");
     }

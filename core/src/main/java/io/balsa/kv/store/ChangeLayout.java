@@ -17,10 +17,11 @@ import org.agrona.MutableDirectBuffer;
  * </pre>
  *
  * <p>All fields are little endian. {@code previous} is the place of the key's previous change. {@code jump} is the place of an earlier one,
- * {@code span} changes before this one. The {@link LeafEntry} that the change has replaced follows, if there was one.
+ * {@code span} changes before this one. If the change replaced a {@link LeafEntry}, that entry follows.
  *
- * <p>The jumps make the search for a change fast: if the previous change and its jump have the same span, this change jumps over both.
- * Otherwise it jumps to the previous change, like all changes of the last page. So a search among n changes of a key needs about log n steps.
+ * <p>The jumps are skip pointers that speed up the search for a change. If the previous change and its jump have the same span, this change
+ * jumps over both. Otherwise it jumps to the previous change, like all changes of the last page. So a search among n changes of a key needs
+ * about log n steps.
  *
  * <p>Threading: stateless. Ownership: the caller keeps the buffers.
  */

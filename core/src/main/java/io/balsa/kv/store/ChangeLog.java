@@ -12,11 +12,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  *              ^ oldest page       ^ first kept page                         ^ end
  * </pre>
  *
- * <p>A change has a place: the number of its page, and its offset there. Later changes have higher places, and no place is used twice. Each
- * change refers to the previous change of its key, see {@link ChangeLayout}.
+ * <p>The <em>place</em> of a change is the number of its page and its offset in that page. Later changes have higher places, and no place
+ * is used twice. Each change refers to the previous change of its key, see {@link ChangeLayout}.
  *
- * <p>Whole pages are forgotten at once, which only moves a bound. Their memory is released later in small steps. The pages have the same
- * contents on all replicas, so the replicas forget the same changes.
+ * <p>Old changes are discarded (<em>forgotten</em>) in whole pages. This only moves the start of the history. Their memory is released
+ * later in small steps. The pages have the same contents on all replicas, so the replicas forget the same changes.
  *
  * <p>Threading: one thread. Ownership: buffers are borrowed for the call.
  */
@@ -32,7 +32,10 @@ final class ChangeLog {
      */
     static final int UNKNOWN_CHAIN = -1;
 
-    /** A page with at least this length is full, even if it has room. Otherwise, a few changes of large values could not be forgotten alone. */
+    /**
+     * A page with at least this length is full, even if it has room. The length includes large values. Otherwise, discarding one page could
+     * remove very much history.
+     */
     private static final int MOST_BYTES = 256 << 10;
 
     private static final int OFFSET_BITS = Integer.numberOfTrailingZeros(PageLayout.PAGE_LENGTH);
@@ -112,9 +115,9 @@ final class ChangeLog {
     }
 
     /**
-     * Adds the jumps to the changes of a full page. Until then, each one jumps to the previous change of its key. To find a jump, the store must
-     * read two earlier changes, which are often not in a cache. Here, the processor can load those of many keys at the same time. In a put, it
-     * would wait for them.
+     * Adds the jumps to the changes of a full page. Until then, each one jumps to the previous change of its key. To find a jump, the store
+     * must read two earlier changes, which are often not in a cache. For a whole page, the processor can load these changes in parallel. In
+     * a put, it would have to wait for each one.
      */
     private void addJumps(final ChangePage full) {
         final UnsafeBuffer page = arena.writable(full.id);
@@ -217,7 +220,7 @@ final class ChangeLog {
      * Returns the first change of a key at or after a bound.
      *
      * @param last place of the key's last change, at or after the bound
-     * @param bound at least {@link #first}
+     * @param bound a place, at least {@link #first}
      */
     long firstSince(final long bound, final long last) {
         long place = last;
@@ -250,7 +253,7 @@ final class ChangeLog {
         return ChangeLayout.previous(pageOf(place), offsetOf(place));
     }
 
-    /** Sets the chain of a change and of the changes of its key directly before it, as long as each shares its value with the next change. */
+    /** Sets the chain of a change. Also sets it in the directly preceding changes of the same key, as long as they share their value. */
     void shareChain(final long last, final int chain) {
         long place = last;
         while (isHeld(place) && ChangeLayout.has(pageOf(place), offsetOf(place), ChangeLayout.SHARES_VALUE)) {

@@ -1,6 +1,6 @@
 package io.balsa.kv.store;
 
-/** What the {@link ChangeLog} knows about one of its pages, without reading it. Threading: one thread. */
+/** A summary of one page of the {@link ChangeLog}, so that the page need not be read. Threading: one thread. */
 final class ChangePage {
     /** Number of the page in the {@link PageArena}. */
     int id;
@@ -14,7 +14,7 @@ final class ChangePage {
     long lastTimeMs;
     /** Length of the changes, with the large values that only they refer to. */
     long bytes;
-    /** Whether something must be done for single changes before the page can be freed. */
+    /** Whether the page has changes that need cleanup before it can be freed. */
     boolean needsVisit;
 
     void open(final int pageId) {

@@ -1,7 +1,7 @@
 package io.balsa.kv.store;
 
 /**
- * What the store knows about a key besides its value. {@link LeafEntry} defines how it is stored.
+ * The metadata of a key. {@link LeafEntry} defines how it is stored.
  *
  * <p>Threading: one owner, which uses the same object for all entries.
  */

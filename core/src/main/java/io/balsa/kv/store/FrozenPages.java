@@ -54,7 +54,9 @@ final class FrozenPages {
         apart.set(id);
     }
 
-    /** Returns the first page that is apart, starting at the given number; negative if there is none. */
+    /**
+     * Returns the first page that no longer shares its memory with this snapshot, starting at the given number; negative if there is none.
+     */
     int nextApart(final int id) {
         return apart.nextSetBit(id);
     }

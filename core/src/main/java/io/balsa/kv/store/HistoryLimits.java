@@ -11,7 +11,7 @@ package io.balsa.kv.store;
 public record HistoryLimits(long revisions, long bytes, long ageMs) {
     /** Keeps no history: only the current records can be read. This is how a store starts, so history costs nothing if it is not used. */
     public static final HistoryLimits NOTHING = new HistoryLimits(0, 0, 0);
-    /** Keeps enough history for clients that watch the store, and short interruptions of their connections. */
+    /** Keeps enough history so that a watch survives a short interruption of its connection. */
     public static final HistoryLimits RECENT = new HistoryLimits(Long.MAX_VALUE, 16 << 20, Long.MAX_VALUE);
     /** Keeps the whole history until it is compacted. */
     public static final HistoryLimits EVERYTHING = new HistoryLimits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);

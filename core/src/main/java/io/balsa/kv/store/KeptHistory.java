@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Decides which changes of a store are kept.
  *
- * <p>Forgetting changes only moves a bound. Their memory is released later, some pages with each transaction.
+ * <p>Discarding changes only moves the start of the history. Their memory is released later, some pages with each transaction.
  *
  * <p>Threading: the store's thread.
  */
@@ -38,7 +38,7 @@ final class KeptHistory {
         return compactedRevision;
     }
 
-    /** Returns the oldest revision whose changes are kept, with those of all later revisions. */
+    /** Returns the oldest revision from which all changes are kept. */
     long firstRecorded() {
         return firstRecorded;
     }

@@ -14,8 +14,8 @@ public final class LeaseTable {
     private static final UnsafeBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
     /**
-     * Maps the id of each lease to its time to live, which is stored as the version of the entry. The value is the lost time, see {@link #put}.
-     * It is empty if the lease has ended.
+     * Maps the id of each lease to its time to live, which is stored as the version of the entry. The value of the entry is the lost time,
+     * see {@link #put}. The value is empty if the lease has ended.
      */
     private final BPlusTree leases;
     /** Contains an entry for each key with a lease: the id of the lease, and the key. */
@@ -33,7 +33,7 @@ public final class LeaseTable {
         keyCursor = keys.newCursor();
     }
 
-    /** Returns the number of leases, with those that have ended but still have keys. */
+    /** Returns the number of leases, including those that have ended but still have keys. */
     public long size() {
         return leases.size();
     }
@@ -60,7 +60,7 @@ public final class LeaseTable {
      * Adds or changes a lease.
      *
      * @param ttlMs time to live in milliseconds, at least 1
-     * @param lostMs a time that is stored with the lease
+     * @param lostMs total time for which leases were paused so far; it is only stored
      */
     public void put(final long id, final long ttlMs, final long lostMs) {
         putId(id);

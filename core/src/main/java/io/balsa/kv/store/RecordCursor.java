@@ -5,9 +5,9 @@ import org.agrona.DirectBuffer;
 /**
  * Iterates over the records of a store in key order, either the current ones or those at an earlier moment.
  *
- * <p>An earlier moment is given by the first change after it. A key that has not changed since then has its current record. For any other
- * key, the cursor finds the first change since then, which contains the record before it. Keys that were deleted since then are in a tree of
- * their own.
+ * <p>The first change after a moment identifies that moment. A key that has not changed since then has its current record. For any other
+ * key, the cursor finds the first change since then, which contains the record before it. Keys that were deleted since then are in a tree
+ * of their own.
  *
  * <p>{@code for (boolean more = cursor.seek(...); more; more = cursor.next())}. After any change of the store, the position is invalid until
  * the next {@link #seek}.

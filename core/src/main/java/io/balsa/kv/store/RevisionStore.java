@@ -63,12 +63,12 @@ public final class RevisionStore implements AutoCloseable {
         return history.compactedRevision();
     }
 
-    /** Returns the oldest revision whose changes are in the history, with those of all later revisions. */
+    /** Returns the oldest revision from which all changes are in the history. */
     public long firstRecorded() {
         return history.firstRecorded();
     }
 
-    /** Returns a map for what belongs to the store but not to its records, such as users. */
+    /** Returns a map for the store's own data, such as users. */
     public BPlusTree system() {
         return system;
     }
@@ -91,7 +91,7 @@ public final class RevisionStore implements AutoCloseable {
     /**
      * Makes a cursor show the records as they were at a revision. The cursor must then seek.
      *
-     * @param atRevision from {@link #compactedRevision} to {@link #revision}
+     * @param atRevision the revision, from {@link #compactedRevision} to {@link #revision}
      */
     public void show(final RecordCursor cursor, final long atRevision) {
         cursor.showBefore(atRevision >= revision() ? ChangeLog.END : changes.find(atRevision + 1));
@@ -227,9 +227,9 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Forgets all changes before a revision. Only a bound moves at once; the memory is released in small steps.
+     * Forgets all changes before a revision. This only moves the start of the history. The memory is released in small steps.
      *
-     * @param toRevision after {@link #compactedRevision} and at most {@link #revision}
+     * @param toRevision oldest revision to keep, after {@link #compactedRevision} and at most {@link #revision}
      */
     public void compact(final long toRevision) {
         history.compact(toRevision);
@@ -255,8 +255,8 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Returns a hash of revisions, of the numbers of entries, and of their versions. It takes no time, because it does not read the entries. So it
-     * does not cover the bytes of keys and values.
+     * Returns a hash of revisions, of the numbers of entries, and of their versions. It is very fast, because it does not read the entries.
+     * So it does not cover the bytes of keys and values.
      */
     public long quickHash() {
         long hash = StateHash.mix(StateHash.SEED, revision);

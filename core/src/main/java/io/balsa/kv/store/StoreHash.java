@@ -44,7 +44,7 @@ public final class StoreHash {
         return hash;
     }
 
-    /** The value before a change is not covered. An earlier hash has covered it, when it was the current one. */
+    /** Adds a change to the hash. The value before a change is not covered. An earlier hash has covered it, when it was the current one. */
     private void addChange(final DirectBuffer page, final int offset) {
         addWord(ChangeLayout.revision(page, offset));
         addWord(ChangeLayout.flags(page, offset));

@@ -52,7 +52,7 @@ final class TreeBalance {
         }
     }
 
-    /** Splits the page at a step if its parent has room for another child. */
+    /** Splits the page at this level of the path if its parent has room for another child. */
     private boolean splitBelow(final TreePath path, final int step) {
         final UnsafeBuffer full = path.page(step);
         final boolean isLeaf = PageLayout.level(full) == 0;

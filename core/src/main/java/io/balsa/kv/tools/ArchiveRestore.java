@@ -85,7 +85,10 @@ final class ArchiveRestore {
         return index == null ? archive.newest(KvStateMachine::new) : archive.atIndex(KvStateMachine::new, index);
     }
 
-    /** The log does not have a time for each write. If the user's mistake happened directly after the chosen time, the state may contain it. */
+    /**
+     * Prints a note if the state may contain later writes. The log does not have a time for each write. If the user's mistake happened
+     * directly after the chosen time, the state may contain it.
+     */
     private void noteLaterWrites(final ReplayedState state, final Instant time) {
         final Instant latest = Instant.ofEpochMilli(state.timeMs() + stepMs());
         if (state.timeIndex() > 0 && state.timeIndex() < state.lastIndex() && latest.isAfter(time)) {

@@ -21,7 +21,7 @@ final class ClusterLock implements AutoCloseable {
     /**
      * Takes the lock.
      *
-     * @param folder created if it does not exist
+     * @param folder folder of the cluster; created if it does not exist
      * @throws ClusterException when another command holds the lock, or the folder cannot be written
      */
     static ClusterLock take(final Path folder) {

@@ -28,7 +28,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * in Balsa prints a stack trace.
  */
 final class CommandLines {
-    /** Exit code of a command that had its effect. With 1, a script would conclude that a write did not happen, or that a log is damaged. */
+    /**
+     * Exit code if the command succeeded, but its output was lost. With 1, a script would conclude that a write did not happen, or that a
+     * log is damaged.
+     */
     private static final int OUTPUT_LOST = 3;
 
     private static final int USAGE_WIDTH = 100;
@@ -106,7 +109,7 @@ final class CommandLines {
     /**
      * Checks the number that an option has.
      *
-     * @param value null if the option was not given
+     * @param value value of the option; null if the option was not given
      * @throws IllegalArgumentException if it is too low
      */
     static void checkAtLeast(final String option, final @Nullable Number value, final long least) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Everything that was found in a node's data directory.
  *
  * @param directory identity, hard state, catch-up mark and log
- * @param snapshots oldest first
+ * @param snapshots the snapshots, oldest first
  */
 record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots) {
     /**
@@ -83,12 +83,12 @@ record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots)
                         + newestSnapshot().index() + "; put the missing snapshot back, or replace this node";
     }
 
-    /** Returns what the newest intact snapshot contains. */
+    /** Returns a description of the newest intact snapshot. */
     NewestSnapshot newestSnapshot() {
         return newestOf(snapshots);
     }
 
-    /** Returns what the newest intact snapshot in a data directory contains. */
+    /** Returns a description of the newest intact snapshot in a data directory. */
     static NewestSnapshot newestSnapshotIn(final Disk disk, final Path directory) {
         return newestOf(SnapshotInspector.inspect(
                 disk, directory, DirectoryInspector.identityOf(disk, directory), bytes -> {}));

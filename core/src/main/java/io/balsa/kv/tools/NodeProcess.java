@@ -69,7 +69,7 @@ public final class NodeProcess {
     private final Path folder;
     private long logLengthBeforeStart;
 
-    /** @param monitoringPort 0 for none */
+    /** @param monitoringPort port for monitoring, 0 for none */
     NodeProcess(final Member member, final int monitoringPort, final Path folder) {
         this.member = member;
         this.monitoringPort = monitoringPort;

@@ -5,7 +5,7 @@ import io.balsa.monitoring.TimeDistribution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node did between two status reports.
+ * The rates of a node between two status reports.
  *
  * @param before earlier report
  * @param now newest report

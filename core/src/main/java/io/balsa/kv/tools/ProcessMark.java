@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies a process, and distinguishes it from a later one with the same id.
  *
- * <p>Linux reports the start of a process relative to the boot of the machine, and this value never changes. The start by the system
- * clock can move when the clock is corrected. It is used only on other systems, and for files written by older releases.
+ * <p>Linux reports the start of a process relative to the boot of the machine, and this value never changes. A start time from the system
+ * clock can change when the clock is corrected. It is used only on other systems, and for files written by older releases.
  *
  * @param pid process id
  * @param bootedStart id of the boot, and start of the process after it; null if the system does not report them

@@ -18,7 +18,7 @@ final class RecordLine {
      * Prints a line.
      *
      * @param start text before the key
-     * @param value null to print only the key
+     * @param value the value; null to print only the key
      */
     static void print(final PrintStream out, final String start, final byte[] key, final byte @Nullable [] value) {
         out.print(start);

@@ -73,7 +73,7 @@ final class ScanCommand implements Callable<Integer> {
                 client.read(keysOnly ? read.keysOnly() : read).records().forEach(this::print));
     }
 
-    /** This keeps only one page in memory, and also works with nodes of the first release. */
+    /** Prints the records page by page. Only one page is in memory at a time. This method also works with nodes of the first release. */
     private void printPages(final KvClient client, final byte[] prefix) {
         client.scanAll(
                 prefix,

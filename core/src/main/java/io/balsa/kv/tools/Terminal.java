@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Shows changing text on the whole screen of a terminal, and waits for the key q.
  *
- * <p>The text appears on the terminal's second screen, so that the previous output returns at the end. Without waiting for the end of a line,
- * keys arrive at once. The program {@code stty} switches this on and off. Where it does not work, only Ctrl-C ends the display.
+ * <p>The text appears on the terminal's second screen, so that the previous output returns at the end. The program {@code stty} makes the
+ * terminal pass on each key at once, without waiting for Enter. If {@code stty} does not work, only Ctrl-C ends the display.
  *
  * <p>Threading: one owner.
  */

@@ -19,7 +19,7 @@ final class TextTable {
     /**
      * Creates a table.
      *
-     * @param headings one per column
+     * @param headings the headings, one per column
      * @param numbers headings of the right-aligned columns
      */
     TextTable(final List<String> headings, final Set<String> numbers) {

@@ -47,9 +47,9 @@ final class TopTable {
     /**
      * Adds a node.
      *
-     * @param nodeId 0 if unknown
+     * @param nodeId id of the node, 0 if unknown
      * @param report newest report, null if the node does not answer
-     * @param rates null if they are not known
+     * @param rates rates of the node; null if they are not known
      */
     void add(
             final int nodeId,

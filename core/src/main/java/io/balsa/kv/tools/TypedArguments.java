@@ -12,8 +12,8 @@ import java.nio.file.Path;
 /**
  * Returns the arguments of this program exactly as the user typed them.
  *
- * <p>Java decodes arguments with the locale of the user. With the locale C, as in containers and under cron, it replaces every
- * non-ASCII character, so two different keys could become equal. This class reads the original bytes from the system instead.
+ * <p>Java decodes arguments with the locale of the user. Containers and cron often use the locale C. Java then replaces every non-ASCII
+ * character, so two different keys could become equal. This class reads the original bytes from the system instead.
  */
 final class TypedArguments {
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");

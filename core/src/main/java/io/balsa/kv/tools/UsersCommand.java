@@ -95,7 +95,10 @@ final class UsersCommand implements Callable<Integer> {
         });
     }
 
-    /** The store accepts unknown roles, which may be created later. But a mistyped one would reject all requests of its users. */
+    /**
+     * Checks that the roles exist. The store accepts unknown roles, which may be created later. But a mistyped one would reject all
+     * requests of its users.
+     */
     private static void checkRoles(final KvRights rights, final List<String> roles) {
         for (final String role : roles) {
             if (!role.equals(KvRights.ROOT) && !rights.roles().containsKey(role)) {

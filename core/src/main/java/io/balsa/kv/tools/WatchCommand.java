@@ -85,7 +85,7 @@ final class WatchCommand implements Callable<Integer> {
             left = count;
         }
 
-        /** After the last wanted change, the watch may pass changes that are not printed. */
+        /** Prints the progress. After the last wanted change, the watch may pass changes that are not printed. */
         synchronized void printProgress(final long revision) {
             if (left > 0) {
                 out.println(revision + "\tprogress");

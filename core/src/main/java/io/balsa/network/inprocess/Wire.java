@@ -62,7 +62,7 @@ final class Wire {
         }
     }
 
-    /** A node joins, or leaves if {@code wakeup} is null. */
+    /** Attaches a node to this wire, or detaches it if {@code wakeup} is null. */
     synchronized void attach(final int nodeId, final @Nullable Runnable wakeup) {
         if (nodeId == lowId) {
             lowWakeup = wakeup;

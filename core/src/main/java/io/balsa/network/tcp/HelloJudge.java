@@ -23,8 +23,8 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which connections are accepted. The other node must be a member of the same cluster with a higher id, must support a common
- * protocol version, and must name this node as its target. If a member already has a connection, the newer one is accepted.
+ * Decides which connections are accepted. The other node must be a member of the same cluster, and must have a higher id. It must support a
+ * common protocol version, and must name this node as its target. If a member already has a connection, the newer one is accepted.
  *
  * <p>The newer connection replaces the older one, because the older one may be dead: the other node may have restarted without this node's
  * knowledge. An older connection must not replace a newer one. Otherwise a delayed Hello would break the connection that replaced it.

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +-----+-------------------+---------+            +------+------------------+---------+
  * </pre>
  *
- * <p>The queue does not know messages. The caller must make sure that a message fits completely.
+ * <p>The queue does not know where messages begin and end. The caller must make sure that a message fits completely.
  *
  * <p>Threading: one thread. Ownership: added bytes are copied. The body given to {@link #writeTo} is borrowed for the call.
  */

@@ -28,8 +28,8 @@ import org.agrona.collections.Int2ObjectHashMap;
  * open two connections at the same time.
  *
  * <p>All sockets are registered with the selector that is given to the constructor. Each key has a {@code Consumer<SelectionKey>} as its
- * attachment. The owner of the selector must pass each ready key to its consumer. It must also call {@link #doWork} once per selection, and
- * at least every few milliseconds. No method blocks.
+ * attachment. For each ready key, the owner of the selector must call this attachment. It must also call {@link #doWork} once per
+ * selection, and at least every few milliseconds. No method blocks.
  *
  * <p>Threading: the thread that selects makes all calls. Ownership: see {@link Transport}. Each peer has a send queue and a receive
  * buffer, and each pending handshake a few bytes. A peer's buffers grow with the first longer message. Nothing else is allocated while connections are open.
@@ -143,7 +143,10 @@ public final class TcpTransport implements Transport {
         }
     }
 
-    /** A running node continues without a new peer. All members learn of it at the same time, and must not all stop. */
+    /**
+     * Adds a new peer if there is memory for its buffers. Otherwise the node continues without it. It must not stop, because all members
+     * add the peer at the same time.
+     */
     private void tryAddWaiting(final long nowNs) {
         try {
             addWaiting();

@@ -27,7 +27,10 @@ final class FrameWriter {
 
     private static final int FIRST_CAPACITY = 512;
 
-    /** Even if each byte needs three characters, the fields fit into what clients accept by default. */
+    /**
+     * Maximum length of an error description. Even if each byte is escaped as three characters, the headers stay within the default limit
+     * of clients.
+     */
     private static final int MAX_DESCRIPTION_BYTES = 2048;
 
     private static final int NO_TABLE = 0x20;
@@ -60,7 +63,7 @@ final class FrameWriter {
         frame(Long.BYTES, Http2FrameTypes.PING, Http2Flags.ACK, 0).writeLong(data);
     }
 
-    /** @param streamId 0 for the connection */
+    /** @param streamId id of the stream, or 0 for the connection */
     void windowUpdate(final int streamId, final int bytes) {
         frame(Integer.BYTES, Http2FrameTypes.WINDOW_UPDATE, 0, streamId).writeInt(bytes);
     }
@@ -75,7 +78,7 @@ final class FrameWriter {
                 .writeInt((int) error.code());
     }
 
-    /** Adds what comes before the first answer of a call. */
+    /** Adds the response headers, which come before the first answer of a call. */
     void start(final int streamId) {
         headers(streamId, 0, START, NOTHING);
     }

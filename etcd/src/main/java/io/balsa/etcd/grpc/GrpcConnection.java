@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the thread of the connection, except {@link #execute}, {@link #initialWindowBytes} and {@link #isWritable}.
  */
 final class GrpcConnection extends ByteToMessageDecoder {
-    /** Bytes that a client may send before it must wait, on a stream and on the connection. All bytes are taken at once. */
+    /** Bytes that a client may send before it must wait, on a stream and on the connection. The server reads all bytes immediately. */
     static final int WINDOW_BYTES = 4 << 20;
 
     private static final System.Logger LOGGER = System.getLogger(GrpcServer.class.getName());
@@ -43,10 +43,13 @@ final class GrpcConnection extends ByteToMessageDecoder {
     /** Longer headers end the connection. Shorter ones are decoded even if their call is rejected, because later ones may refer to them. */
     private static final int MAX_DECODED_HEADER_BYTES = 128 << 10;
 
-    /** Each header field counts this much besides its name and value (RFC 9113, section 6.5.2). */
+    /** Bytes that are added to the size of each header field (RFC 9113, section 6.5.2). */
     private static final int FIELD_OVERHEAD_BYTES = 32;
 
-    /** Only frames that contain no answers can exceed the limit of the channel. A client that asks for so many and reads none is disconnected. */
+    /**
+     * A client with more unread bytes is disconnected. Only control frames, such as answers to pings, can cause this, because answers of
+     * calls wait for the client.
+     */
     private static final int MAX_UNREAD_BYTES = 4 << 20;
 
     final FrameWriter frames;
@@ -184,7 +187,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
         }
     }
 
-    /** Returns a stream, or null if it has ended. Frames for it may have been on their way then. */
+    /** Returns a stream, or null if it has ended. Frames can still arrive after the end of a stream. */
     private @Nullable GrpcStream stream(final int id) throws Http2Exception {
         if (id > lastStreamId || id % 2 == 0) {
             throw Http2Exception.connectionError(Http2Error.PROTOCOL_ERROR, "no such stream: id=%d", id);

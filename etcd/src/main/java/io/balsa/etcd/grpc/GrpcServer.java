@@ -10,9 +10,8 @@ import java.util.function.Function;
 /**
  * Serves gRPC on connections.
  *
- * <p>The memory for messages is limited. If it is used up, long requests are rejected, and answers wait unless their
- * clients accept them at once. When half of it is used,
- * {@link #sweep} ends the calls that hold memory while their clients make no progress.
+ * <p>The memory for messages is limited. If it is used up, long requests are rejected. An answer is then sent only if its client can
+ * receive it at once. When half of it is used, {@link #sweep} ends the calls that hold memory while their clients make no progress.
  *
  * <p>Threading: any thread.
  */
@@ -38,7 +37,7 @@ public final class GrpcServer {
      * Creates a server without connections.
      *
      * @param maxMessageBytes maximum length of a request
-     * @param roomBytes memory for requests, and as much again for unread answers of streams, and for those of unary calls
+     * @param roomBytes memory limit in bytes for each of three uses: requests, unread answers of streams, and unread answers of unary calls
      * @param calls starts a call, on the thread of its connection. To reject the call, it throws an exception with a status
      */
     public GrpcServer(

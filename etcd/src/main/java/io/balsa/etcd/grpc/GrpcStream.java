@@ -41,7 +41,7 @@ public final class GrpcStream {
         public void onCancel() {}
     };
 
-    /** What the client does. Called on the thread of the connection. An exception ends the call with its status. */
+    /** Receives the client's actions. Called on the thread of the connection. An exception ends the call with its status. */
     public interface Listener {
         /** The client has sent a request. */
         void onRequest(byte[] request);
@@ -72,18 +72,18 @@ public final class GrpcStream {
     private final Queue<ByteBuffer> answers = new ArrayDeque<>(2);
     private long queuedBytes;
 
-    /** Counts the answers. It changes only before the first answer goes to the thread of the connection. */
+    /** The memory budget for the answers. It changes only before the first answer goes to the thread of the connection. */
     private MessageRoom room;
 
     /** Also counts the answers that are on their way to the thread of the connection. */
     private final AtomicLong unsentBytes = new AtomicLong();
 
-    /** Bytes that the client accepts, besides the initial window of all streams. */
+    /** Flow-control window of this stream in bytes, without the initial window. */
     private final AtomicLong addedWindowBytes = new AtomicLong();
 
     private boolean isStarted;
 
-    /** Number of sweeps in which the stream held scarce memory, since its last progress. */
+    /** Number of sweeps since the stream last made progress. Only sweeps with a shortage of memory are counted. */
     private int stillSweeps;
 
     private boolean isLongWaitExpected;
@@ -165,7 +165,10 @@ public final class GrpcStream {
         return hasRoom(bytes);
     }
 
-    /** An answer that the client accepts at once may use the reserve. So stalled clients do not delay the others. */
+    /**
+     * Returns whether there is memory for an answer. An answer that the client accepts at once may use the reserve. So stalled clients do
+     * not delay the others.
+     */
     private boolean hasRoom(final long bytes) {
         final long unsent = unsentBytes.get();
         final boolean isAccepted = unsent + bytes <= windowBytes() && connection.isWritable();

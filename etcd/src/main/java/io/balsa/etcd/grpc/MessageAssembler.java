@@ -71,7 +71,10 @@ final class MessageAssembler {
         return prefixBytes > 0;
     }
 
-    /** Stops counting a complete request after this number of calls. By then, the node has passed it on. */
+    /**
+     * Releases the memory budget of a complete request after this method was called the given number of times. By then, the node has passed
+     * it on.
+     */
     void age(final int mostSweeps) {
         if (!isWithinMessage() && ++sweepsSinceComplete > mostSweeps) {
             count(0);
@@ -91,7 +94,7 @@ final class MessageAssembler {
         messageBytes = 0;
     }
 
-    /** Memory grows with the bytes that have come, so that a client cannot exhaust it by sending only a length. */
+    /** Grows the buffer only as the bytes arrive, so that a client cannot exhaust it by sending only a length. */
     private void grow(final int capacity, final boolean isCounted) {
         if (isCounted) {
             if (server.requests.isFull()) {

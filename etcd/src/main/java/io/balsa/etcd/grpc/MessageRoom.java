@@ -26,7 +26,7 @@ final class MessageRoom {
         return hasReached(limitBytes);
     }
 
-    /** Returns whether even the reserve is used up, which is half as large as the room. */
+    /** Returns whether the reserve is used up, too. The reserve is half as large as the normal limit. */
     boolean isReserveFull() {
         return hasReached(limitBytes + limitBytes / 2);
     }
@@ -44,7 +44,7 @@ final class MessageRoom {
         return wasFull.getAndSet(false);
     }
 
-    /** Returns whether clients that do not continue must give their memory back. */
+    /** Returns whether memory is so short that calls without progress must be ended. */
     boolean isScarce() {
         return usedBytes.get() > limitBytes / 2;
     }

@@ -8,7 +8,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Lets the streams of a connection send their answers in turn, a frame each, as far as the client accepts them (RFC 9113, section 5.2).
+ * Lets the streams of a connection send their answers in turn, one frame at a time, within the flow-control windows (RFC 9113, section
+ * 5.2).
  *
  * <p>Threading: the thread of the connection.
  */

@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Describes a record component that differs from the rule. By default, the number of a field is the position of its component, starting at
+ * Overrides the number, name or sign of a record component. By default, the number of a field is the position of its component, starting at
  * 1, and its name is the name of the component in snake case.
  */
 @Retention(RetentionPolicy.RUNTIME)

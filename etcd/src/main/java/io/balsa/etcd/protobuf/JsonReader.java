@@ -23,7 +23,7 @@ public final class JsonReader {
     /**
      * Reads a message. An empty text is an empty message.
      *
-     * @param text in UTF-8
+     * @param text the JSON text, in UTF-8
      * @throws InvalidMessageException if the text is not a message of this type
      */
     public static <T extends Record> T read(final MessageType<T> type, final byte[] text) {

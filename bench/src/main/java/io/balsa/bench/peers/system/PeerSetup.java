@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /**
  * A cluster to start.
  *
- * @param nodes 3 or more
+ * @param nodes number of nodes, 3 or more
  * @param clients number of clients that are open at the same time
  * @param durable whether a node syncs a command to its disk before it acknowledges it; otherwise the folder is in memory, and nothing is synced to a disk
  * @param equalElections whether the election timeout is {@link #ELECTION_TIMEOUT_MS}; otherwise it is the system's default
@@ -70,8 +70,8 @@ public record PeerSetup(
     /**
      * Returns a port of a node.
      *
-     * @param node from 0
-     * @param number from 0, below {@link #PORTS_PER_NODE}
+     * @param node number of the node, from 0
+     * @param number number of the port, from 0, below {@link #PORTS_PER_NODE}
      */
     public int port(final int node, final int number) {
         return firstPort + node * PORTS_PER_NODE + number;

@@ -24,7 +24,7 @@ public interface PeerSystem {
     /**
      * Returns the command that runs a node until it is killed. The node finds an empty folder and creates the cluster with the others.
      *
-     * @param node from 0
+     * @param node number of the node, from 0
      */
     List<String> nodeCommand(PeerSetup setup, int node);
 

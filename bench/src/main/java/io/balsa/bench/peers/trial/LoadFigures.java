@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param clientMicrosPerCommand processor time of the client's process
  * @param refusedShare share of the machine's processor time that its host or a quota withheld
  * @param otherShare share of the machine's processor time that other programs used
- * @param nodeBytes resident memory of a node before all were killed, on average; 0 for other loads, or if the system does not tell
+ * @param nodeBytes mean resident memory of the nodes before they were killed; 0 for other loads, or if the system does not report it
  * @param hlog file of the raw latencies, relative to the run's folder
  */
 public record LoadFigures(

@@ -65,7 +65,7 @@ final class LoadMeter {
     /**
      * Runs a load and measures it.
      *
-     * @param clients that share it
+     * @param clients the clients that share it
      * @param name name of the file of its latencies
      * @throws IOException if that file cannot be written
      * @throws InterruptedException if the thread is interrupted

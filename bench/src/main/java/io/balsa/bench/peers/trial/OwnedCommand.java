@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Binds a process to the thread that starts it: the kernel kills the process when that thread ends, even after SIGKILL. Without the program
- * {@code setpriv}, the process survives.
+ * Binds a process to the thread that starts it. The kernel kills the process when that thread ends, even if its JVM gets SIGKILL. Without
+ * the program {@code setpriv}, the process survives.
  */
 public final class OwnedCommand {
     private static final Path SETPRIV = Path.of("/usr/bin/setpriv");

@@ -41,7 +41,7 @@ public final class ElectionReport {
     /**
      * Writes all three files.
      *
-     * @param directory created if missing
+     * @param directory directory for the files; created if missing
      * @return the page
      * @throws IOException if a file cannot be written
      */

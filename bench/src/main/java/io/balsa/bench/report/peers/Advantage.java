@@ -6,7 +6,7 @@ import java.util.Arrays;
 /**
  * Balsa's advantage over a peer: the ratio of one figure in each round where both systems have it.
  *
- * @param ratios ascending; above 1 if Balsa was better
+ * @param ratios the ratios, ascending; above 1 if Balsa was better
  */
 record Advantage(double[] ratios) {
     /** The conclusion from all rounds. */

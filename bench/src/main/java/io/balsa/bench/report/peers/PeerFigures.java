@@ -37,7 +37,7 @@ final class PeerFigures {
         return titles;
     }
 
-    /** Returns the measured systems that Balsa can be compared with: none where it has no figures itself. */
+    /** Returns the measured systems that Balsa can be compared with; empty if Balsa has no figures. */
     List<String> peers() {
         if (!titles.containsKey(run.plan().balsa())) {
             return List.of();

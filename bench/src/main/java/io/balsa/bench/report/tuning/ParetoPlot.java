@@ -119,7 +119,7 @@ final class ParetoPlot {
                         + Format.digits(point.cpuMicros()) + " µs CPU");
     }
 
-    /** Near an edge, the label is on the side towards the middle. */
+    /** Draws the label of a point. Near an edge, the label is on the side towards the middle. */
     private void label(final Svg svg, final Point point, final String look, final String words, final int beside) {
         final double place = scaleX.at(x.of(point));
         final String anchor = place < 0.15 ? "start" : place > 0.85 ? "end" : "middle";

@@ -73,7 +73,7 @@ record Benchmark(
         return verdicts.isEmpty() ? null : verdicts.get(0);
     }
 
-    /** Returns the estimated time in seconds for the additional pairs that its open verdicts need; 0 if none or unknown. */
+    /** Estimates how many more seconds are needed to decide its unclear verdicts; 0 if none or unknown. */
     double missingSeconds() {
         final int missingPairs = verdicts.stream()
                 .flatMap(verdict -> Optional.ofNullable(verdict.morePairs()).stream())
@@ -98,8 +98,8 @@ record Benchmark(
     }
 
     /**
-     * Returns the median over the forks, in the unit of the record. Each fork counts with the median of its iterations. NaN if there are no
-     * forks.
+     * Returns the median over the forks, in the unit of the record. The value of a fork is the median of its iterations. NaN if there are
+     * no forks.
      */
     static double median(final List<ForkRecord> forks, final Metric metric) {
         return Median.withDefaults()

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a comparison for a build server, with one test case per verdict.
  *
- * <p>A regression of time or allocation is a failure. An open verdict is a skipped test, with the reason. Each problem of the comparison is
- * an error.
+ * <p>A regression of time or allocation is a failure. An undecided verdict is a skipped test, with the reason. Each problem of the
+ * comparison is an error.
  */
 public final class ComparisonJUnit {
     private ComparisonJUnit() {}

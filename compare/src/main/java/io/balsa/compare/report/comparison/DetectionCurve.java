@@ -30,7 +30,7 @@ public final class DetectionCurve {
     private static final int TOP = 56;
     private static final int BOTTOM = 52;
 
-    /** A line of the drawing. Its label is placed at a slowdown in percent and a share. */
+    /** A line of the drawing. The position of its label is a slowdown in percent (x) and a share (y). */
     private enum Line {
         SLOWER("slower", "#c0392b", 9, 0.92, Answers::slower),
         NOT_SLOWER("not slower", "#1e8e5a", 0.15, 0.72, Answers::notSlower),

@@ -23,7 +23,7 @@ final class PairPlot {
     /** Leaves space at the edges for the differences that do not fit. */
     private static final double ROOM = 1.3;
 
-    /** Smallest distance between two values that are written, as a share of the width. The others appear under the mouse pointer. */
+    /** Smallest distance between two values that are written, as a share of the width. The other values appear as tooltips. */
     private static final double LABEL_ROOM = 0.13;
 
     private final ForkPairs pairs;
@@ -99,7 +99,7 @@ final class PairPlot {
         }
     }
 
-    /** Draws the differences that do not fit at the edge. */
+    /** Draws the differences that are outside the axis. They appear at its edge. */
     private void far(final Svg svg, final boolean above) {
         double last = Double.NEGATIVE_INFINITY;
         for (int i = 0; i < percents.length; i++) {

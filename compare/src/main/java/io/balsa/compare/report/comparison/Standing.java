@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 public enum Standing {
     /** A benchmark became slower, or allocates more. */
     REGRESSED("REGRESSED", 1),
-    /** There is no certain regression, but forks failed or are missing. */
+    /** No regression is proven, but forks failed or are missing. */
     INVALID("INVALID", 3),
-    /** There is no certain regression, but at least one verdict is open. */
+    /** No regression is proven, but at least one benchmark has no clear result. */
     CANNOT_TELL("CANNOT TELL", 2),
     /** No benchmark became worse. */
     PASS("PASS", 0);

@@ -14,7 +14,7 @@ public final class Svg {
     /**
      * Creates an empty drawing.
      *
-     * @param height in pixels
+     * @param height height in pixels
      * @param description text for screen readers
      */
     public Svg(final double height, final String description) {

@@ -5,7 +5,7 @@ import io.balsa.compare.report.Format;
 /**
  * The unit in which the times of a benchmark are shown.
  *
- * @param name such as {@code µs/op}
+ * @param name name of the unit, such as {@code µs/op}
  * @param divisor converts from the unit of the record
  */
 record TimeUnit(String name, double divisor) {

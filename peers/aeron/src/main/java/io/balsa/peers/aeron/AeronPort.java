@@ -21,7 +21,7 @@ final class AeronPort implements PeerClient, EgressListener {
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int LEAST_TERM_BYTES = 128 << 10;
-    /** Aeron accepts messages up to an eighth of this size. */
+    /** Minimum size of a buffer, in commands. Aeron accepts messages up to an eighth of the buffer. */
     private static final int TERM_COMMANDS = 16;
 
     private final AeronCluster cluster;

@@ -13,7 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.util.List;
 
 /**
- * As much of gRPC over HTTP/2 (RFC 9113) as a load needs: one call at a time, always of the same method, and one stream of watches. A
+ * A minimal client for gRPC over HTTP/2 (RFC 9113). It supports one call at a time, always of the same method, and one stream of watches. A
  * library would need more processor time than the servers, which share the machine with it.
  *
  * <p>Requests must be shorter than a frame. With one of them at a time, the window of the server is never used up.

@@ -36,7 +36,7 @@ final class StoreRequests {
         return value.asReadOnlyByteBuffer().getLong();
     }
 
-    /** Returns the path of the method that {@link #request} is for. */
+    /** Returns the gRPC path of the method that receives {@link #request}. */
     String path() {
         return load.kind() == StoreLoad.Kind.RANGE ? "/etcdserverpb.KV/Range" : "/etcdserverpb.KV/Put";
     }
