@@ -28,7 +28,7 @@ final class RaftDriver {
     void tick(final long nowNs, final long missedTicks) {
         raft.onClock(nowNs);
         raft.tick();
-        final long untilHeartbeat = raft.status().config().heartbeatTicks() - 1;
+        final int untilHeartbeat = raft.status().config().heartbeatTicks() - 1;
         for (long missed = Math.min(missedTicks, untilHeartbeat); missed > 0 && raft.isLeader(); missed--) {
             raft.tick();
         }
