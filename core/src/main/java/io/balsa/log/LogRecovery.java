@@ -115,7 +115,7 @@ final class LogRecovery {
         roomToOverwrite = newRoomToOverwrite();
         read.recovered(last.sequence() + (spare == null ? 0 : 1), lastIndex);
         // Delete leftovers only now: the manifest that excludes them may have been only in the page cache.
-        leftovers.remove(unfinishedAfter(last));
+        leftovers.remove(directory.resolve(SegmentLayout.keptName(last.sequence() + 1)));
         for (final Path leftover : leftovers) {
             disk.delete(leftover);
         }
@@ -123,13 +123,9 @@ final class LogRecovery {
         final SegmentAllocator made = new SegmentAllocator(
                 disk, directory, identity, open, read, none, newRoomToOverwrite(), config.segmentBytes());
         made.continueAt(last.sequence() + 1, spare);
-        made.continueUnfinished();
+        made.continueKept();
         retired = none;
         allocator = made;
-    }
-
-    private Path unfinishedAfter(final LogSegment segment) {
-        return directory.resolve(SegmentLayout.fileName(segment.sequence() + 1) + SegmentLayout.UNFINISHED_SUFFIX);
     }
 
     private RoomToOverwrite newRoomToOverwrite() throws IOException {
@@ -288,7 +284,7 @@ final class LogRecovery {
         }
         if (!later.isEmpty()) {
             // The segment may be nearly full, and so may the disk. This file becomes the spare.
-            disk.rename(later.get(0), unfinishedAfter(segment));
+            disk.rename(later.get(0), directory.resolve(SegmentLayout.keptName(segment.sequence() + 1)));
         }
         disk.syncDirectory(directory);
         // Write zeroes to the end of the file: existing ones may come from an attempt whose sync failed.

@@ -47,8 +47,10 @@ final class SegmentAllocator {
     private final RetiredSegments retired;
     private final RoomToOverwrite roomToOverwrite;
     private final StaleSectors stale = new StaleSectors();
+    /** Length of the spare in bytes. It differs from {@link #usualBytes} only if a cut has kept its file. */
     private volatile int segmentBytes;
 
+    private int usualBytes;
     private long nextSequence;
     private volatile @Nullable LogSegment spare;
     /** The last segment that the log has taken, null if it was removed: see {@link #isNextAllowed}. */
@@ -84,6 +86,7 @@ final class SegmentAllocator {
         this.retired = retired;
         this.roomToOverwrite = roomToOverwrite;
         this.segmentBytes = segmentBytes;
+        usualBytes = segmentBytes;
     }
 
     /** Returns the object that limits new files. */
@@ -164,12 +167,8 @@ final class SegmentAllocator {
      */
     synchronized boolean hasSpare(final int frameBytes) {
         lengthenFor(frameBytes);
-        if (!isSpareMade(frameBytes) && refusal == null) {
-            try {
-                laySpare();
-            } catch (final IOException e) {
-                throw unmakable(e);
-            }
+        if (!isSpareMade(frameBytes)) {
+            laySpare();
         }
         return isSpareMade(frameBytes);
     }
@@ -177,9 +176,15 @@ final class SegmentAllocator {
     private void lengthenFor(final int frameBytes) {
         final int needed = SegmentLayout.fileLength(frameBytes);
         if (needed > segmentBytes) {
+            if (isKeptFromCut && unfinished != null) {
+                // This file may be the only room for the next election, and the disk may have none for a longer one.
+                refusal = null;
+                laySpare();
+            }
             // A reused file in preparation has the old length.
             discardUnfinished();
-            segmentBytes = needed;
+            usualBytes = Math.max(usualBytes, needed);
+            segmentBytes = usualBytes;
         }
     }
 
@@ -207,27 +212,28 @@ final class SegmentAllocator {
         final LogSegment next = Objects.requireNonNull(spare);
         taken = next;
         spare = null;
+        segmentBytes = usualBytes;
         nextSequence++;
         return next;
     }
 
     /** Completes the spare. */
     synchronized void makeSpare() {
-        try {
-            refusal = null;
-            laySpare();
-            final IOException reason = refusal;
-            if (reason != null) {
-                throw reason;
-            }
-        } catch (final IOException e) {
-            throw unmakable(e);
+        refusal = null;
+        laySpare();
+        final IOException reason = refusal;
+        if (reason != null) {
+            throw unmakable(reason);
         }
     }
 
-    private void laySpare() throws IOException {
-        while (!isSpareReady() && refusal == null) {
-            lay(segmentBytes);
+    private void laySpare() {
+        try {
+            while (!isSpareReady() && refusal == null) {
+                lay(segmentBytes);
+            }
+        } catch (final IOException e) {
+            throw unmakable(e);
         }
     }
 
@@ -278,24 +284,23 @@ final class SegmentAllocator {
             return;
         }
         discardUnfinished();
-        disk.rename(file, unfinishedPath());
-        takeUnfinished();
+        disk.rename(file, keptPath());
+        takeKept();
     }
 
-    /** Uses the unfinished file that an earlier process has left, if it has the length of a segment: see {@link #remove}. Otherwise deletes it. */
-    synchronized void continueUnfinished() throws IOException {
-        final int configuredBytes = segmentBytes;
-        if (disk.exists(unfinishedPath())) {
-            takeUnfinished();
-            if (spare != null || segmentBytes != configuredBytes) {
+    /** Uses the file that a cut in an earlier process has kept, whatever the segment size is now: see {@link #remove}. */
+    synchronized void continueKept() throws IOException {
+        if (disk.exists(keptPath())) {
+            takeKept();
+            if (spare != null || segmentBytes < LogConfig.MIN_SEGMENT_BYTES) {
                 discardUnfinished();
-                segmentBytes = configuredBytes;
+                segmentBytes = usualBytes;
             }
         }
     }
 
-    private void takeUnfinished() throws IOException {
-        open.openAmongOthers(() -> unfinished = disk.open(unfinishedPath()));
+    private void takeKept() throws IOException {
+        open.openAmongOthers(() -> unfinished = disk.open(keptPath()));
         isReused = false;
         isKeptFromCut = true;
         segmentBytes = (int) Objects.requireNonNull(unfinished).size();
@@ -370,7 +375,7 @@ final class SegmentAllocator {
         isKeptFromCut = false;
         if (file == null) {
             roomToOverwrite.requireBeside(segmentBytes);
-            final Path path = unfinishedPath();
+            final Path path = directory.resolve(SegmentLayout.fileName(nextSequence) + SegmentLayout.UNFINISHED_SUFFIX);
             if (disk.exists(path)) {
                 disk.delete(path);
             }
@@ -478,7 +483,7 @@ final class SegmentAllocator {
         }
     }
 
-    private Path unfinishedPath() {
-        return directory.resolve(SegmentLayout.fileName(nextSequence) + SegmentLayout.UNFINISHED_SUFFIX);
+    private Path keptPath() {
+        return directory.resolve(SegmentLayout.keptName(nextSequence));
     }
 }

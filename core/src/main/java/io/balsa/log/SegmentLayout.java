@@ -75,6 +75,11 @@ final class SegmentLayout {
         return FileNumber.of(sequence, DIGITS) + SUFFIX;
     }
 
+    /** Returns the name of the file that a cut keeps for a later segment. Unlike other unfinished files, it already has all its disk space. */
+    static String keptName(final long sequence) {
+        return fileName(sequence) + ".cut" + UNFINISHED_SUFFIX;
+    }
+
     /** Returns the segment number in a file name, or -1 if it is not the name of a segment. */
     static long sequence(final String fileName) {
         if (fileName.length() != DIGITS + SUFFIX.length() || !fileName.endsWith(SUFFIX)) {

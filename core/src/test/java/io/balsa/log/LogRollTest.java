@@ -7,6 +7,7 @@ import static io.balsa.log.LogFixture.append;
 import static io.balsa.log.LogFixture.newLog;
 import static io.balsa.log.LogFixture.open;
 import static io.balsa.log.LogFixture.read;
+import static io.balsa.log.LogFixture.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The log continues from one segment to the next. Threads wait for the disk only if they must. */
@@ -186,6 +188,51 @@ class LogRollTest {
         assertRoomForElections(disk);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 4", "4, 1"})
+    void shouldKeepItsRoomOnAFullDiskWhenItIsRestartedWithAnotherSegmentSize(final int before, final int after) {
+        SegmentedLog.create(disk, DIRECTORY, IDENTITY, timesAsLong(before));
+        try (SegmentedLog log = SegmentedLog.open(disk, DIRECTORY, IDENTITY, timesAsLong(before))) {
+            cutBackToAFullSegment(log);
+        }
+
+        try (SegmentedLog log = SegmentedLog.open(disk, DIRECTORY, IDENTITY, timesAsLong(after))) {
+            assertRoomForElections(disk, log);
+
+            disk.leaveRoom(Long.MAX_VALUE);
+            appendUntilSegments(log, 3);
+            assertThat(disk.contentOf(segment(3))).hasSize(after * CONFIG.segmentBytes());
+        }
+    }
+
+    /** A longer segment cannot be created. The file of the cut must stay, although it is too short for that message. */
+    @Test
+    void shouldKeepItsRoomOnAFullDiskWhenALongMessageFollowsACut() {
+        try (SegmentedLog log = newLog(disk)) {
+            cutBackToAFullSegment(log);
+            disk.leaveRoom(0);
+
+            assertThat(log.canTake(2 * CONFIG.segmentBytes())).isFalse();
+
+            assertRoomForElections(disk, log);
+        }
+    }
+
+    private static LogConfig timesAsLong(final int factor) {
+        return new LogConfig(factor * CONFIG.segmentBytes(), CONFIG.bufferBytes());
+    }
+
+    private static void cutBackToAFullSegment(final SegmentedLog log) {
+        appendUntilSegments(log, 2);
+        log.truncateSuffix(log.lastIndex() - 1);
+    }
+
+    private static void appendUntilSegments(final SegmentedLog log, final int count) {
+        while (log.usage().segments() < count) {
+            append(log, 2, 1000);
+        }
+    }
+
     @Test
     void shouldKeepItsRoomOnAFullDiskWhenTheProcessEndsDuringACut() {
         boolean isCut = true;
@@ -204,13 +251,17 @@ class LogRollTest {
     /** Another program takes all space that the start has freed. */
     private static void assertRoomForElections(final SimDisk found) {
         try (SegmentedLog log = open(found)) {
-            found.leaveRoom(0);
-            final long lastIndex = log.lastIndex();
-
-            append(log, 128, 2, 0);
-
-            assertThat(read(log)).hasSize((int) lastIndex + 128);
+            assertRoomForElections(found, log);
         }
+    }
+
+    private static void assertRoomForElections(final SimDisk found, final SegmentedLog log) {
+        found.leaveRoom(0);
+        final long lastIndex = log.lastIndex();
+
+        append(log, 128, 2, 0);
+
+        assertThat(read(log)).hasSize((int) lastIndex + 128);
     }
 
     /** The room is in the active segment. The spare is shorter, because the node was restarted with another segment size. */

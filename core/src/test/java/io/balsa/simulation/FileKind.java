@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  */
 enum FileKind {
     /** Log segments, including the spare. */
-    SEGMENT("/log/\\d+\\.log(\\.tmp)?"),
+    SEGMENT("/log/\\d+\\.log(\\.cut)?(\\.tmp)?"),
     MARKER("/log/marker(\\.tmp)?"),
     HARD_STATE("/hard-state"),
     CATCH_UP("/catch-up"),
