@@ -32,9 +32,9 @@ public final class TlsRecord {
         return first == HANDSHAKE;
     }
 
-    /** Returns whether an accepted connection has begun a TLS handshake. Its reader gets no byte until the handshake is complete. */
+    /** Returns whether an accepted connection has sent the first message of a TLS handshake. Its reader gets no byte until the handshake ends. */
     public static boolean hasBegunHandshake(final Channel accepted) {
-        return accepted instanceof TlsSocket socket && socket.isEncrypted();
+        return accepted instanceof TlsSocket socket && socket.hasBegunHandshake();
     }
 
     /** Returns whether a buffer begins with a complete record. */

@@ -35,6 +35,9 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
     private @Nullable SocketAddress remote;
     private boolean isPlain;
     private boolean isEncrypted;
+    /** Whether a whole message of the handshake has arrived. */
+    private boolean hasMessage;
+
     private @Nullable SSLEngine engine;
     private @Nullable TlsStream stream;
     /** Whether the {@link HandshakeThread} uses the engine at the moment. */
@@ -59,8 +62,9 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         return stream == null ? null : stream.peerCertificate();
     }
 
-    boolean isEncrypted() {
-        return isEncrypted;
+    /** Returns whether the other side has sent a whole message of the handshake. This is assumed until there is an engine that reads it. */
+    boolean hasBegunHandshake() {
+        return isEncrypted && (stream == null || hasMessage);
     }
 
     // ---- connecting
@@ -152,6 +156,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         }
         final boolean isDone = stream.shakeHands();
         if (!isDone && stream.hasTasks()) {
+            hasMessage = true;
             runAside(stream::runTasks);
         }
         return isDone;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the transport's thread.
  */
 final class InboundHandshake implements Consumer<SelectionKey> {
-    /** If all places are taken, a connection must send its first bytes within the time limit divided by this number. */
+    /** If all places are taken, a connection must send its whole first message within the time limit divided by this number. */
     private static final int SILENT_PART = 20;
 
     private final HelloJudge judge;
@@ -96,7 +96,7 @@ final class InboundHandshake implements Consumer<SelectionKey> {
             isTimed = true;
             startedAtNs = nowNs;
         }
-        final boolean isInTheWay = isPlaceNeeded && hello.isEmpty() && !TlsRecord.hasBegunHandshake(current);
+        final boolean isInTheWay = isPlaceNeeded && !TlsRecord.hasBegunHandshake(current);
         if (nowNs - startedAtNs < (isInTheWay ? timeoutNs / SILENT_PART : timeoutNs)) {
             return 0;
         }

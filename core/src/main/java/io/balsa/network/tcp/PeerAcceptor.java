@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Accepts connections from members. Only a fixed number of connections can be in their handshake at the same time. Further connections wait
  * in the operating system's backlog. Handshakes have a time limit, so there will be space again. While connections have to wait, the limit
- * is much shorter for those that send nothing. Otherwise, a port scanner could keep a member in the backlog until the member gives up.
+ * is much shorter for the first message, which a member sends at once. Otherwise, a port scanner could keep a member in the backlog until
+ * the member gives up. A connection that has sent the first message of a TLS handshake has the whole time.
  *
  * <p>Threading: the transport's thread.
  */

@@ -6,17 +6,21 @@ import io.balsa.kv.tools.TestAuthority;
 import io.balsa.network.NetworkCounter;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** A port scanner or a health check opens connections to the peer port and sends nothing. */
+/** A port scanner or a health check opens connections to the peer port and sends nothing, or only a few bytes. */
 class SilentConnectionsTest {
     private static final int PLACES = 4;
     /** So long that only the test lets it pass. */
@@ -35,35 +39,43 @@ class SilentConnectionsTest {
         CloseHelper.closeAll(open);
     }
 
-    /** As with the default settings and a full backlog, four times as many connections wait as there are places. */
+    /**
+     * As with the default settings and a full backlog, four times as many connections wait as there are places. Their bytes are the start of a
+     * TLS record, and they are too few for the length of a Hello.
+     */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldAcceptAMemberBeforeItGivesUp(final boolean hasTls) {
+    @CsvSource({"false, 0", "false, 1", "false, 3", "true, 0", "true, 1", "true, 3"})
+    void shouldAcceptAMemberBeforeItGivesUp(final boolean hasTls, final int sentBytes) {
         final TestAuthority authority = new TestAuthority(folder);
         final TcpNode node = node(hasTls ? authority.node(TlsMode.REQUIRED, TcpNode.CLUSTER_ID, 1) : TlsConfig.OFF);
         for (int i = 0; i < 4 * PLACES; i++) {
-            opened(RawPeer.connect(node));
+            opened(RawPeer.connect(node)).send(new byte[] {22, 3, 1}, 0, sentBytes);
         }
         final TlsConfig tls = hasTls ? authority.node(TlsMode.REQUIRED, TcpNode.CLUSTER_ID, 2) : TlsConfig.OFF;
         final TcpNode member = opened(new TcpNode(2, tls, SETTINGS, new RecordingHandler(), node.address()));
 
-        for (int i = 0; i < 9 && node.count(NetworkCounter.HANDSHAKE_TIMEOUTS) < 4 * PLACES; i++) {
-            TcpNode.run(5, node);
-            node.advance(TIMEOUT_NS / 10);
-            node.step();
+        for (int round = 1; round <= 3; round++) {
+            final int endedCount = round * PLACES;
+            passATenthOfTheLimit(node);
+            TcpNode.await("free places", () -> node.count(NetworkCounter.HANDSHAKE_TIMEOUTS) == endedCount, node);
         }
+        passATenthOfTheLimit(node);
 
-        assertThat(node.count(NetworkCounter.HANDSHAKE_TIMEOUTS)).isEqualTo(4 * PLACES);
         TcpNode.await("a connection", () -> member.transport().isConnected(1), node, member);
     }
 
-    /** The bytes are the start of a TLS record, and they are too few for the length of a Hello. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldWaitForASlowHandshakeThatHasBegun(final boolean hasTls) {
-        final TcpNode node =
-                node(hasTls ? new TestAuthority(folder).node(TlsMode.REQUIRED, TcpNode.CLUSTER_ID, 1) : TlsConfig.OFF);
-        opened(RawPeer.connect(node)).send(new byte[] {22, 3, 1});
+    private static void passATenthOfTheLimit(final TcpNode node) {
+        TcpNode.run(5, node);
+        node.advance(TIMEOUT_NS / 10);
+    }
+
+    /** The member has sent its first message, and the answer takes long to reach it. */
+    @Test
+    void shouldWaitForASlowTlsHandshakeThatHasBegun() throws Exception {
+        final TcpNode node = node(new TestAuthority(folder).node(TlsMode.REQUIRED, TcpNode.CLUSTER_ID, 1));
+        final RawPeer member = opened(RawPeer.connect(node));
+        member.send(firstTlsMessage());
+        TcpNode.await("an answer", () -> member.receivedLength() > 0, node);
         for (int i = 1; i < PLACES; i++) {
             opened(RawPeer.connect(node));
         }
@@ -73,6 +85,15 @@ class SilentConnectionsTest {
         TcpNode.run(5, node);
 
         assertThat(node.count(NetworkCounter.HANDSHAKE_TIMEOUTS)).isEqualTo(PLACES - 1);
+        assertThat(member.isEnded()).isFalse();
+    }
+
+    private static byte[] firstTlsMessage() throws Exception {
+        final SSLEngine engine = SSLContext.getDefault().createSSLEngine();
+        engine.setUseClientMode(true);
+        final ByteBuffer message = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+        engine.wrap(ByteBuffer.allocate(0), message);
+        return RawPeer.bytes(message.flip());
     }
 
     private TcpNode node(final TlsConfig tls) {

@@ -258,7 +258,9 @@ class TcpHandshakeTest {
 
     @Test
     void shouldAcceptOthersAfterManyUnfinishedHandshakes() {
-        final TcpSettings narrow = settings.withHandshakes(2, SECOND_NS);
+        // So long that only the test lets a part of it pass.
+        final long timeoutNs = 100_000 * SECOND_NS;
+        final TcpSettings narrow = settings.withHandshakes(2, timeoutNs);
         final TcpNode node = opened(new TcpNode(1, narrow, handler1, TcpNode.member(2)));
         final List<RawPeer> silent = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
@@ -272,12 +274,12 @@ class TcpHandshakeTest {
         assertThat(node.count(NetworkCounter.HANDSHAKE_TIMEOUTS)).isZero();
 
         for (int i = 0; i < 3; i++) {
-            node.advance(SECOND_NS);
+            node.advance(timeoutNs);
             TcpNode.run(50, node, node2);
         }
 
         TcpNode.await("a connection", () -> node.transport().isConnected(2), node, node2);
-        node.advance(SECOND_NS);
+        node.advance(timeoutNs);
         TcpNode.await("the end of the silent", () -> silent.stream().allMatch(RawPeer::isEnded), node, node2);
         assertThat(node.count(NetworkCounter.HANDSHAKE_TIMEOUTS)).isEqualTo(5);
         assertThat(node.transport().isConnected(2)).isTrue();
