@@ -164,10 +164,17 @@ class FullLogTest {
                 nodeId -> disk);
     }
 
+    /**
+     * Fills the log while the clock stands still, so the node does not read the free space in time. Otherwise, it would take snapshots early
+     * and keep accepting writes, until they have used all the room: this disk does not return the space of deleted snapshots.
+     */
     private void fill(final LocalCluster cluster, final NumberClient client, final long roomBytes) {
         run(cluster, () -> client.step(10_000, 64) >= 0 && client.endedCount() == 10_000);
         disk.leaveRoom(roomBytes);
-        run(cluster, () -> client.step(Integer.MAX_VALUE, 64) >= 0 && client.failedCount() > 0);
+        while (client.step(Integer.MAX_VALUE, 64) >= 0 && client.failedCount() == 0) {
+            cluster.doWorkOf(1, 0);
+        }
+        assertThat(cluster.node(1).status().snapshotIndex()).isZero();
     }
 
     /**
