@@ -73,13 +73,13 @@ final class AppendMessages {
             // These entries count as lost. The leader sends them again, and there may be space by then.
             counters.increment(NetworkCounter.APPENDS_WITHOUT_ROOM);
             if (takenCount == 0) {
-                if (origins.mayFollow(from, prevIndex, prevTerm)) {
+                if (origins.mayFollow(from, term, prevIndex, prevTerm)) {
                     raft.onAppendWithoutRoom(from, term, prevIndex, prevTerm, commitIndex, readRound);
                 }
                 return null;
             }
         }
-        if (!origins.mayFollow(from, prevIndex, prevTerm)
+        if (!origins.mayFollow(from, term, prevIndex, prevTerm)
                 || !origins.mayTake(from, prevIndex, entriesTerm, takenCount)) {
             return null;
         }

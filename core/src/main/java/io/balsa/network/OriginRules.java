@@ -45,10 +45,11 @@ public interface OriginRules {
     /**
      * Returns whether this node may follow a leader.
      *
-     * @param index index of an entry in the leader's log
+     * @param leaderTerm term of the leader's message
+     * @param index index of an entry in the leader's log, 0 if the message names none
      * @param term term of that entry
      */
-    default boolean mayFollow(final int leaderId, final long index, final long term) {
+    default boolean mayFollow(final int leaderId, final long leaderTerm, final long index, final long term) {
         return true;
     }
 

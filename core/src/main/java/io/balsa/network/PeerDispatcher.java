@@ -309,7 +309,7 @@ public final class PeerDispatcher implements FrameHandler {
             return "number out of range";
         }
         // This node may have an entry with this index and term that is not the leader's. It must not be committed.
-        if (origins.mayFollow(from, commitIndex, term)) {
+        if (origins.mayFollow(from, term, commitIndex, term)) {
             raft.onHeartbeat(from, term, commitIndex, readRound);
         }
         return null;
@@ -405,7 +405,7 @@ public final class PeerDispatcher implements FrameHandler {
         if (PeerMessage.isOutOfRange(term, readId, index)) {
             return "number out of range";
         }
-        if (!origins.isBehind(from)) {
+        if (origins.mayFollow(from, term, 0, 0)) {
             raft.onReadReply(from, term, readId, index);
         }
         return null;

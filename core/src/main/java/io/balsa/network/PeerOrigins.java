@@ -144,7 +144,31 @@ public final class PeerOrigins implements OriginRules {
     }
 
     @Override
-    public boolean mayFollow(final int leaderId, final long index, final long term) {
+    public boolean mayFollow(final int leaderId, final long leaderTerm, final long index, final long term) {
+        return mayShareLog(leaderId, index, term) && !isRival(leaderId, leaderTerm);
+    }
+
+    /**
+     * Returns whether this node knows another leader of the same term, with another origin. Each start of the cluster elects its own leaders.
+     * A node without a committed origin may hear both, and stays with the first one.
+     */
+    private boolean isRival(final int leaderId, final long leaderTerm) {
+        final int knownId = raft.leaderId();
+        return knownId != leaderId
+                && knownId != 0
+                && leaderTerm == raft.term()
+                && numberOf(knownId) != numberOf(leaderId);
+    }
+
+    private long numberOf(final int memberId) {
+        if (memberId == nodeId) {
+            return own.get().number();
+        }
+        final PeerOrigin peer = peer(memberId);
+        return peer == null ? Origin.NONE.number() : peer.origin().number();
+    }
+
+    private boolean mayShareLog(final int leaderId, final long index, final long term) {
         final PeerOrigin leader = peer(leaderId);
         if (leader == null || leader.kinship() == Kinship.SAME) {
             return true;
@@ -164,14 +188,13 @@ public final class PeerOrigins implements OriginRules {
             return true;
         }
         final long index = leader.firstDifference();
-        return index <= prevIndex || index > prevIndex + entryCount || mayFollow(leaderId, index, entriesTerm);
+        return index <= prevIndex || index > prevIndex + entryCount || mayShareLog(leaderId, index, entriesTerm);
     }
 
+    /** After the end of this node's log, its last entry counts: if that has the same term, the core takes it for one of the peer. */
     private boolean agreesWhereItCannot(final PeerOrigin peer, final long index, final long term) {
-        return index >= peer.firstDifference()
-                && index > raft.baseIndex()
-                && index <= raft.lastIndex()
-                && raft.termAt(index) == term;
+        final long heldIndex = Math.min(index, raft.lastIndex());
+        return heldIndex >= peer.firstDifference() && heldIndex > raft.baseIndex() && raft.termAt(heldIndex) == term;
     }
 
     private void part(final PeerOrigin peer) {

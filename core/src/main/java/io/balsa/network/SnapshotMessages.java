@@ -39,7 +39,7 @@ final class SnapshotMessages {
         if (PeerMessage.isOutOfRange(term, 0, 0) || isImpossible(id) || leastIndex < 1 || leastIndex > id.index()) {
             return "impossible snapshot";
         }
-        if (origins.mayFollow(from, id.index(), id.term())) {
+        if (origins.mayFollow(from, term, id.index(), id.term())) {
             handler.onSnapshotOffer(from, term, id, leastIndex);
         }
         return null;
