@@ -156,6 +156,8 @@
         <field name="index" id="6" type="int64"
                description="Index of the entry with the origin. Without an origin: last index up to which the log is known to have no origin"/>
         <field name="term" id="7" type="int64" description="Term of the entry with the origin, 0 without an origin"/>
+        <field name="awaited" id="8" type="int32"
+               description="1 if this is the origin of a snapshot that the node began to receive, otherwise 0; older files do not have this field"/>
     </sbe:message>
     <sbe:message name="ArchiveHead" id="20" description="Start of a file with entries in an archive; written again whenever the file has grown">
         <field name="formatVersion" id="1" type="int32" description="Format version of this file"/>

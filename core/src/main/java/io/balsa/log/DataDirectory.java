@@ -172,12 +172,12 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Records that the log starts again after an index, with the state of a backup. The earlier origin is no longer valid. */
     public void beginAfter(final long index) {
-        noteOrigin(new Origin(Origin.NONE.number(), index, 0));
+        noteOrigin(new OriginMark(new Origin(Origin.NONE.number(), index, 0), false));
     }
 
-    private void noteOrigin(final Origin origin) {
+    private void noteOrigin(final OriginMark mark) {
         try {
-            OriginMark.write(disk, path, identity, origin);
+            OriginMark.write(disk, path, identity, mark);
         } catch (final DiskFullException | FileSystemException e) {
             // The disk is full or too many files are open. The origin is also in the log, or a leader sends it again.
         } catch (final IOException e) {

@@ -28,7 +28,8 @@ public final class DirectoryInspector {
 
     /** Returns the stored origin of the log in a data directory, or {@link Origin#NONE}. */
     public static Origin originOf(final Disk disk, final Path directory) {
-        return OriginMark.read(disk, directory, DataDirectory.identityOf(disk, directory));
+        return OriginMark.read(disk, directory, DataDirectory.identityOf(disk, directory))
+                .origin();
     }
 
     /** Returns the highest log index that other members have reported to the node, 0 for none. */

@@ -23,7 +23,7 @@ import org.agrona.MutableDirectBuffer;
  */
 public final class LogOrigin {
     private final LongSupplier random;
-    private final Consumer<Origin> keeper;
+    private final Consumer<OriginMark> keeper;
 
     private Runnable beforeOtherLog = () -> {};
     private Origin origin;
@@ -40,18 +40,25 @@ public final class LogOrigin {
     /**
      * Finds the origin of a recovered log.
      *
-     * @param kept the origin in the separate file
+     * @param mark the content of the separate file
      * @param keeper makes a committed origin durable
      */
-    LogOrigin(final SegmentedLog log, final Origin kept, final LongSupplier random, final Consumer<Origin> keeper) {
+    LogOrigin(
+            final SegmentedLog log,
+            final OriginMark mark,
+            final LongSupplier random,
+            final Consumer<OriginMark> keeper) {
         this.random = random;
         this.keeper = keeper;
+        final Origin kept = mark.origin();
         noted = kept;
         final Origin found = firstIn(log);
-        final boolean isInReach = kept.index() > log.baseIndex() && kept.index() <= log.lastIndex();
+        // A power cut can remove the entry, but only from a log that has had it.
+        final boolean mayBeGone =
+                kept.index() <= log.baseIndex() || (kept.index() > log.lastIndex() && !mark.isAwaited());
         // The file may name the origin of a different log. A snapshot of that log may never have arrived. Or an older
         // release, which ignores origins, replaced the log.
-        final boolean isOfThisLog = kept.number() == found.number() || (!found.isKnown() && !isInReach);
+        final boolean isOfThisLog = kept.number() == found.number() || (!found.isKnown() && mayBeGone);
         isCommitted = kept.isKnown() && isOfThisLog;
         origin = isCommitted ? kept : found;
         committedNumber = isCommitted ? origin.number() : 0;
@@ -189,7 +196,7 @@ public final class LogOrigin {
      */
     public void onSnapshotAwaited(final Origin leaders) {
         if (!isCommitted && !noted.equals(leaders) && (noted.isKnown() || leaders.isKnown())) {
-            note(leaders);
+            note(leaders, true);
         }
     }
 
@@ -214,15 +221,15 @@ public final class LogOrigin {
 
     /** Another member knows the origin that this node did not know. */
     public void settle(final Origin committed) {
-        note(committed);
+        note(committed, false);
         change(committed, true);
     }
 
-    private void note(final Origin committed) {
+    private void note(final Origin committed, final boolean isAwaited) {
         if (isOtherThanAwaited(committed)) {
             beforeOtherLog.run();
         }
-        keeper.accept(committed);
+        keeper.accept(new OriginMark(committed, isAwaited));
         noted = committed;
     }
 

@@ -19,12 +19,14 @@ import java.nio.file.Path;
  * <p>Older releases ignore the file, and may create a new data directory around an old file. So if the file is damaged, missing or belongs
  * to another directory, it is treated as empty, and replaced by the next write.
  *
- * <p>Threading: stateless; one thread writes. Errors: {@link IOException}.
+ * <p>Threading: immutable; one thread writes. Errors: {@link IOException}.
+ *
+ * @param origin the origin, or {@link Origin#NONE}
+ * @param isAwaited whether it was stored for a snapshot, which may never have arrived
  */
-final class OriginMark {
+record OriginMark(Origin origin, boolean isAwaited) {
     private static final String FILE = "origin";
-
-    private OriginMark() {}
+    private static final OriginMark NONE = new OriginMark(Origin.NONE, false);
 
     /** Returns the path of the file in a data directory. */
     static Path pathIn(final Path directory) {
@@ -38,27 +40,28 @@ final class OriginMark {
             // Write the content again: it may only be in the page cache.
             write(disk, directory, identity, find(disk, path, identity));
         } else {
-            create(disk, path, encode(Origin.NONE, identity));
+            create(disk, path, encode(NONE, identity));
             disk.syncDirectory(directory);
         }
     }
 
-    /** Returns the stored origin, or {@link Origin#NONE}. */
-    static Origin read(final Disk disk, final Path directory, final StorageIdentity identity) {
+    /** Returns the stored mark, or one without an origin. */
+    static OriginMark read(final Disk disk, final Path directory, final StorageIdentity identity) {
         final Path path = pathIn(directory);
         try {
-            return disk.exists(path) ? find(disk, path, identity) : Origin.NONE;
+            return disk.exists(path) ? find(disk, path, identity) : NONE;
         } catch (final IOException e) {
-            return Origin.NONE;
+            return NONE;
         }
     }
 
     /**
-     * Returns the content of a file, or {@link Origin#NONE} if it is damaged.
+     * Returns the content of a file, or a mark without an origin if it is damaged.
      *
      * @throws IOException if the file cannot be opened; its content is then unknown
      */
-    private static Origin find(final Disk disk, final Path path, final StorageIdentity identity) throws IOException {
+    private static OriginMark find(final Disk disk, final Path path, final StorageIdentity identity)
+            throws IOException {
         try (TwoSlotFile file = TwoSlotFile.openToRead(disk, path)) {
             final StoredRecord record = new StoredRecord();
             final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -69,23 +72,23 @@ final class OriginMark {
                     return decode(record, header, path, identity);
                 }
             }
-            return Origin.NONE;
+            return NONE;
         } catch (final StorageException e) {
-            return Origin.NONE;
+            return NONE;
         }
     }
 
-    /** Durably stores an origin. After a crash, the file holds the new origin or the previous one. */
-    static void write(final Disk disk, final Path directory, final StorageIdentity identity, final Origin origin)
+    /** Durably stores a mark. After a crash, the file holds the new mark or the previous one. */
+    static void write(final Disk disk, final Path directory, final StorageIdentity identity, final OriginMark mark)
             throws IOException {
         try (TwoSlotFile file = TwoSlotFile.open(disk, pathIn(directory))) {
             final StoredRecord before = new StoredRecord();
             for (int slot = 0; slot < TwoSlotFile.SLOTS; slot++) {
                 file.read(slot, before);
             }
-            file.writeBoth(encode(origin, identity));
+            file.writeBoth(encode(mark, identity));
         } catch (final StorageException e) {
-            create(disk, pathIn(directory), encode(origin, identity));
+            create(disk, pathIn(directory), encode(mark, identity));
             disk.syncDirectory(directory);
         }
     }
@@ -96,7 +99,7 @@ final class OriginMark {
         }
     }
 
-    private static Origin decode(
+    private static OriginMark decode(
             final StoredRecord record,
             final MessageHeaderDecoder header,
             final Path path,
@@ -105,10 +108,10 @@ final class OriginMark {
                 new OriginMarkDecoder().wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header);
         StorageFormat.check(path, mark.formatVersion());
         identity.requireSame(path, new StorageIdentity(mark.clusterId(), mark.nodeId(), mark.incarnation()));
-        return new Origin(mark.origin(), mark.index(), mark.term());
+        return new OriginMark(new Origin(mark.origin(), mark.index(), mark.term()), mark.awaited() != 0);
     }
 
-    private static StoredRecord encode(final Origin origin, final StorageIdentity identity) {
+    private static StoredRecord encode(final OriginMark mark, final StorageIdentity identity) {
         final StoredRecord record = new StoredRecord();
         new OriginMarkEncoder()
                 .wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, new MessageHeaderEncoder())
@@ -116,9 +119,10 @@ final class OriginMark {
                 .nodeId(identity.nodeId())
                 .clusterId(identity.clusterId())
                 .incarnation(identity.incarnation())
-                .origin(origin.number())
-                .index(origin.index())
-                .term(origin.term());
+                .origin(mark.origin().number())
+                .index(mark.origin().index())
+                .term(mark.origin().term())
+                .awaited(mark.isAwaited() ? 1 : 0);
         record.seal(OriginMarkEncoder.BLOCK_LENGTH);
         return record;
     }

@@ -91,6 +91,7 @@
  * <ul>
  *   <li>A majority is replaced by old copies while no other member can be reached. These copies have the right origin, so everything
  *       acknowledged after the copies were made is lost without a message.
+ *   <li>A node has only the first part of the log, and has never heard from the emptied nodes. They can elect it, like an old copy.
  *   <li>A node uses an older version of the peer protocol. While such nodes run, nodes with different logs may follow the same leader, and
  *       their data may then differ.
  *   <li>A log has no origin, for example after the upgrade of an old cluster. The next leader that supports origins adds one. If the first

@@ -161,6 +161,26 @@ class LogOriginTest {
         }
     }
 
+    /** Otherwise, nodes with emptied disks could elect this one, and it would write other entries under that origin. */
+    @Test
+    void shouldHaveNoOriginWhenTheLogIsEmptyAndTheSnapshotNeverArrived() {
+        try (DataDirectory directory = open();
+                SegmentedLog log = directory.openLog()) {
+            directory.openOrigin(log, () -> 1).onSnapshotAwaited(new Origin(0xbeef, 1, 2));
+        }
+        // Each start writes the file again.
+        open().close();
+        try (DataDirectory directory = open();
+                SegmentedLog log = directory.openLog()) {
+            final LogOrigin found = directory.openOrigin(log, () -> NUMBER);
+            assertThat(found.get()).isEqualTo(Origin.NONE);
+
+            begin(found, log, 3);
+
+            assertThat(found.get()).isEqualTo(new Origin(NUMBER, 1, 3));
+        }
+    }
+
     @Test
     void shouldHaveTheOriginOfTheSnapshotOnceTheLogIsReplaced() {
         final Origin leaders = new Origin(0xbeef, 7, 2);
@@ -206,7 +226,7 @@ class LogOriginTest {
         try (DataDirectory directory = open()) {
             directory.beginAfter(50);
         }
-        final Origin noted = OriginMark.read(disk, ROOT, identity());
+        final OriginMark noted = OriginMark.read(disk, ROOT, identity());
         for (int read = 1; read < 40; read++) {
             disk.failReadAfter(read);
             tryOpen();

@@ -216,6 +216,32 @@ class NodeBeginningTest {
         }
     }
 
+    /** Node 3 is new, and stops before the snapshot has arrived. Node 2 loses its disk. The new log must not pass as that of node 1. */
+    @Test
+    void shouldBeginAnotherLogWhenANodeHasOnlyAwaitedASnapshotOfTheOldOne() {
+        try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.INVOKER, config -> settings(config)
+                .set(NodeSetting.SEGMENT_BYTES, 64 << 10)
+                .set(NodeSetting.MAX_COMMAND_BYTES, 1 << 10)
+                .set(NodeSetting.SNAPSHOT_ENTRIES, 500)
+                .set(NodeSetting.LOG_TAIL_ENTRIES, 0))) {
+            cluster.stop(3);
+            empty(3);
+            writeAll(cluster, 2_000);
+            final long oldOrigin = originOf(cluster, 1);
+            cluster.start(3);
+            while (cluster.node(3).parts().raft().status().pendingSnapshotIndex() == 0) {
+                stepWithoutDiskWork(cluster, 3);
+            }
+            List.of(1, 2, 3).forEach(cluster::stop);
+            empty(2);
+            List.of(2, 3).forEach(cluster::start);
+
+            writeAll(cluster, FEW);
+
+            assertThat(originOf(cluster, 3)).isEqualTo(originOf(cluster, 2)).isNotEqualTo(oldOrigin);
+        }
+    }
+
     /** Node 3 remembers the term and the length of the old log. The new one exceeds both, so that the node follows it. */
     private void beginLongerLogWithoutNode3(final LocalCluster cluster) {
         List.of(1, 2).forEach(cluster::stop);
@@ -233,12 +259,16 @@ class NodeBeginningTest {
     }
 
     private static void passWithoutDiskWork(final LocalCluster cluster, final int nodeId) {
-        final NodeParts parts = cluster.node(nodeId).parts();
         for (int i = 0; i < CYCLES_TO_SEE; i++) {
-            cluster.doWorkWithout(nodeId);
-            parts.consensusAgent().doWork();
-            parts.syncAgent().doWork();
+            stepWithoutDiskWork(cluster, nodeId);
         }
+    }
+
+    private static void stepWithoutDiskWork(final LocalCluster cluster, final int nodeId) {
+        final NodeParts parts = cluster.node(nodeId).parts();
+        cluster.doWorkWithout(nodeId);
+        parts.consensusAgent().doWork();
+        parts.syncAgent().doWork();
     }
 
     /** The log gets its origin with the upgrade. After the loss of all data, another client gets the same session id. */
