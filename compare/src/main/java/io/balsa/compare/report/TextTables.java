@@ -23,7 +23,8 @@ public final class TextTables {
     public static String render(final Table table, final int width) {
         final int[] widths = widths(table);
         final int nameCount = nameCount(table);
-        final StringBuilder text = new StringBuilder(table.title()).append('\n');
+        final StringBuilder text =
+                new StringBuilder(wrapped("", List.of(table.title().split(" ", -1)), width));
         int from = nameCount;
         do {
             int until = Math.min(from + 1, widths.length);
@@ -118,10 +119,14 @@ public final class TextTables {
 
     /** Writes a heading, followed by words. Words that do not fit into the line continue below the first word. */
     public static String wrapped(final String head, final List<String> words) {
+        return wrapped(head, words, Math.min(WIDTH, terminalWidth()));
+    }
+
+    private static String wrapped(final String head, final List<String> words, final int width) {
         final StringBuilder text = new StringBuilder(head);
         int column = head.length();
         for (final String word : words) {
-            if (column > head.length() && column + 1 + word.length() > Math.min(WIDTH, terminalWidth())) {
+            if (column > head.length() && column + 1 + word.length() > width) {
                 text.append('\n').append(" ".repeat(head.length()));
                 column = head.length();
             }

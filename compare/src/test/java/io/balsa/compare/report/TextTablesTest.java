@@ -46,6 +46,13 @@ class TextTablesTest {
     }
 
     @Test
+    void shouldBreakALongTitleBetweenWords() {
+        final Table table = new Table("Time of a command on the leader", "ms").row("1.5");
+
+        assertThat(TextTables.render(table, 16)).startsWith("Time of a\ncommand on the\nleader\n");
+    }
+
+    @Test
     void shouldKeepTheRowsWholeWhenTheyHaveOnlyText() {
         final Table table = new Table("Facts", "<fact", "<value").row("kernel", "Linux 6.1");
 
