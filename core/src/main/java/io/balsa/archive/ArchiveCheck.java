@@ -51,16 +51,26 @@ public final class ArchiveCheck {
      * @throws IllegalArgumentException if the directory contains no archive
      */
     public static List<ArchiveReport> of(final Disk disk, final Path archive, final LongConsumer progress) {
-        final List<Path> folders = new ArrayList<>(List.of(archive));
-        list(disk, archive).stream()
-                .filter(path -> ArchiveNames.isNodeFolder(path) && disk.isDirectory(path))
-                .forEach(folders::add);
-        folders.removeIf(folder -> filesOf(disk, folder).isEmpty());
+        final List<Path> folders = foldersWithFiles(disk, archive);
         if (folders.isEmpty()) {
             throw new IllegalArgumentException(
                     "no archive in this folder: path=" + archive + "; name the archive.dir of a node, or a backup");
         }
         return folders.stream().map(folder -> ofNode(disk, folder, progress)).toList();
+    }
+
+    /** Returns whether {@link #of} finds an archive at a path. */
+    public static boolean isArchive(final Disk disk, final Path path) {
+        return disk.isDirectory(path) && !foldersWithFiles(disk, path).isEmpty();
+    }
+
+    private static List<Path> foldersWithFiles(final Disk disk, final Path archive) {
+        final List<Path> folders = new ArrayList<>(List.of(archive));
+        list(disk, archive).stream()
+                .filter(path -> ArchiveNames.isNodeFolder(path) && disk.isDirectory(path))
+                .forEach(folders::add);
+        folders.removeIf(folder -> filesOf(disk, folder).isEmpty());
+        return folders;
     }
 
     private static ArchiveReport ofNode(final Disk disk, final Path folder, final LongConsumer progress) {

@@ -115,6 +115,38 @@ public final class ArchiveBackup {
         return atIndex(stateMachines, index);
     }
 
+    /** Returns the folder that has the newest state, and of those the one that goes back furthest without a gap. */
+    public ArchiveReport fullestNode() {
+        return fullest().node();
+    }
+
+    /**
+     * Applies the newest span of {@link #fullestNode} from its beginning, so that a tool can observe the effects of all its commands.
+     *
+     * @param stateMachine an empty state machine, which is closed here
+     * @return the index after which entries were applied: that of a snapshot, or 0
+     */
+    public long replayHistory(final StateMachine stateMachine) {
+        final Part part = fullest();
+        final ArchiveSpan.Base base = part.span().bases().get(0);
+        try (LogReplay replay = load(base, stateMachine)) {
+            apply(part, replay, part.span().lastIndex(), NO_LIMIT);
+            return base.index();
+        }
+    }
+
+    private Part fullest() {
+        return parts.stream()
+                .max(Comparator.comparingLong((final Part part) -> part.span().lastIndex())
+                        .thenComparingLong(part -> -part.span().firstIndex()))
+                .orElseThrow(() -> new StorageException("the archive cannot be read: " + choices()));
+    }
+
+    private LogReplay load(final ArchiveSpan.Base base, final StateMachine stateMachine) {
+        final Path snapshot = base.snapshot();
+        return snapshot == null ? new LogReplay(stateMachine) : LogReplay.of(disk, snapshot, stateMachine);
+    }
+
     private Part find(final String wanted, final Predicate<ArchiveSpan> hasIt) {
         return parts.stream()
                 .filter(part -> hasIt.test(part.span()))
@@ -169,11 +201,8 @@ public final class ArchiveBackup {
             final long lastMs) {
         for (int i = span.bases().size() - 1; i >= 0; i--) {
             final ArchiveSpan.Base base = span.bases().get(i);
-            final Path snapshot = base.snapshot();
             if (base.index() <= lastIndex && base.timeMs() <= lastMs) {
-                final StateMachine machine = stateMachines.get();
-                final LogReplay replay =
-                        snapshot == null ? new LogReplay(machine) : LogReplay.of(disk, snapshot, machine);
+                final LogReplay replay = load(base, stateMachines.get());
                 if (replay.timeMs() <= lastMs) {
                     return Optional.of(replay);
                 }

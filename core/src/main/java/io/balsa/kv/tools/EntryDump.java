@@ -1,6 +1,7 @@
 package io.balsa.kv.tools;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.balsa.archive.ArchiveCheck;
 import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.disk.Disk;
@@ -45,9 +46,7 @@ final class EntryDump {
      * @param toIndex the last, inclusive
      */
     void print(final Disk disk, final Path dataDirectory, final long fromIndex, final long toIndex) {
-        if (!asJson) {
-            out.println(String.format(ROW, "index", "term", "type", "bytes", "payload"));
-        }
+        printHeadings();
         for (final Path segment : LogInspector.segmentsFrom(
                 disk, dataDirectory, fromIndex, () -> DataReport.newestSnapshotIn(disk, dataDirectory))) {
             final long expected = nextIndex;
@@ -62,6 +61,30 @@ final class EntryDump {
             if (nextIndex == expected || nextIndex > toIndex || more) {
                 return;
             }
+        }
+    }
+
+    /** Prints entries from the folder of a node in an archive. Skips gaps and damaged parts. */
+    void printArchived(final Disk disk, final Path folder, final long fromIndex, final long toIndex) {
+        printHeadings();
+        nextIndex = fromIndex;
+        ArchiveCheck.forEachEntry(
+                disk,
+                folder,
+                fromIndex,
+                () -> more || nextIndex > toIndex,
+                mark -> {},
+                (index, term, type, buffer, frameOffset, payloadLength) -> {
+                    if (index >= nextIndex && index <= toIndex) {
+                        nextIndex = index + 1;
+                        onEntry(index, term, type, buffer, frameOffset, payloadLength);
+                    }
+                });
+    }
+
+    private void printHeadings() {
+        if (!asJson) {
+            out.println(String.format(ROW, "index", "term", "type", "bytes", "payload"));
         }
     }
 

@@ -2,15 +2,13 @@ package io.balsa.kv.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.balsa.backup.LogHistory;
-import io.balsa.disk.Disk;
 import io.balsa.kv.KvAudit;
 import io.balsa.kv.KvText;
+import io.balsa.statemachine.StateMachine;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,17 +28,22 @@ final class KeyChanges {
         this.asJson = asJson;
     }
 
-    /** Prints the changes. Returns a note about what the log does not show, or null. */
+    /**
+     * Prints the changes. Returns a note about what the log does not show, or null.
+     *
+     * @param replay applies a log to a state machine, and returns the index of the snapshot at which it began
+     * @param setting the setting that decides how far this log goes back
+     */
     @Nullable
-    String print(final Disk disk, final Path directory, final String key, final LongConsumer progress) {
+    String print(final String key, final ToLongFunction<StateMachine> replay, final String setting) {
         final KvAudit audit = new KvAudit(key.getBytes(UTF_8), this::print);
-        final long baseIndex = LogHistory.replay(disk, directory, audit, progress);
+        final long baseIndex = replay.applyAsLong(audit);
         if (baseIndex == 0) {
             return printed == 0 ? "no entry of the log has changed this key" : null;
         }
         return "changes up to index " + baseIndex + " are only in a snapshot, without their users"
                 + (audit.indexInSnapshot() < 0 ? "" : ": last change of this key=" + audit.indexInSnapshot())
-                + "; to keep a longer log, increase snapshot.retained";
+                + "; to keep a longer log, increase " + setting;
     }
 
     private void print(final KvAudit.Change change) {

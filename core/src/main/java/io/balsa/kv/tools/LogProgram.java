@@ -1,5 +1,9 @@
 package io.balsa.kv.tools;
 
+import io.balsa.archive.ArchiveCheck;
+import io.balsa.archive.ArchiveReport;
+import io.balsa.backup.ArchiveBackup;
+import io.balsa.backup.LogHistory;
 import io.balsa.disk.Disk;
 import io.balsa.disk.FileDisk;
 import io.balsa.disk.StorageException;
@@ -11,8 +15,11 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,6 +40,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "DIR is the data directory of one node. It contains node.id, as data/cluster/node-1/data does.",
+            "dump and who also read an archive: the archive.dir of a node, or the folder of one node in it.",
             "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments, 3 success, but the output was lost"
         })
 public final class LogProgram {
@@ -93,7 +101,8 @@ public final class LogProgram {
 
     @Command(description = "Print log entries: index, term, type, length and content.")
     int dump(
-            @Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory,
+            @Parameters(paramLabel = "DIR", description = "The node's data directory, or an archive.")
+                    final Path directory,
             @Option(
                             names = "--from",
                             paramLabel = "INDEX",
@@ -118,22 +127,45 @@ public final class LogProgram {
                     + ", --limit=" + limit + "; use at least 1 for each, and no --to below --from");
         }
         final EntryDump dump = new EntryDump(out, asJson, limit);
-        dump.print(disk, requireDirectory(directory), fromIndex, toIndex);
-        if (dump.hasMore()) {
-            spec.commandLine().getErr().println("there are more entries; print them with --from or --limit");
-        }
-        return CommandLine.ExitCode.OK;
+        final int exitCode = readLog(
+                directory,
+                data -> dump.print(disk, data, fromIndex, toIndex),
+                archive -> dump.printArchived(disk, archive.fullestNode().folder(), fromIndex, toIndex));
+        printNote(dump.hasMore() ? "there are more entries; print them with --from or --limit" : null);
+        return exitCode;
     }
 
     @Command(description = "Show who has changed a key of the store: index, time, user and request.")
     int who(
-            @Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory,
+            @Parameters(paramLabel = "DIR", description = "The node's data directory, or an archive.")
+                    final Path directory,
             @Parameters(paramLabel = "KEY", description = "The key.") final String key) {
-        final String note = new KeyChanges(out, asJson).print(disk, requireDirectory(directory), key, newProgress());
+        final KeyChanges changes = new KeyChanges(out, asJson);
+        return readLog(
+                directory,
+                data -> printNote(changes.print(
+                        key, audit -> LogHistory.replay(disk, data, audit, newProgress()), "snapshot.retained")),
+                archive -> printNote(changes.print(key, archive::replayHistory, "archive.bytes")));
+    }
+
+    /** Reads a data directory or an archive. After an archive, says what it covers, because it may have gaps. Returns the exit code. */
+    private int readLog(final Path directory, final Consumer<Path> ofData, final Consumer<ArchiveBackup> ofArchive) {
+        final Path path = directory.toAbsolutePath().normalize();
+        if (isDataDirectory(path) || !ArchiveCheck.isArchive(disk, path)) {
+            ofData.accept(requireDirectory(path));
+            return CommandLine.ExitCode.OK;
+        }
+        final ArchiveBackup archive = ArchiveBackup.of(disk, path, newProgress());
+        ofArchive.accept(archive);
+        final List<ArchiveReport> read = List.of(archive.fullestNode());
+        ArchiveText.lines(read).forEach(this::printNote);
+        return ArchiveText.isWhole(read) ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+    }
+
+    private void printNote(final @Nullable String note) {
         if (note != null) {
             spec.commandLine().getErr().println(note);
         }
-        return CommandLine.ExitCode.OK;
     }
 
     @Command(
@@ -206,13 +238,15 @@ public final class LogProgram {
         return report.problems().isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }
 
+    private static boolean isDataDirectory(final Path path) {
+        return Stream.of("node.id", "hard-state", "log").map(path::resolve).anyMatch(Files::exists);
+    }
+
     /** Returns the absolute path of a node's data directory. */
     static Path requireDirectory(final Path directory) {
         final Path path = directory.toAbsolutePath().normalize();
-        for (final String part : List.of("node.id", "hard-state", "log")) {
-            if (Files.exists(path.resolve(part))) {
-                return path;
-            }
+        if (isDataDirectory(path)) {
+            return path;
         }
         final Path below = path.resolve("data");
         throw new IllegalArgumentException("not the data directory of a node: dir=" + path + "; "

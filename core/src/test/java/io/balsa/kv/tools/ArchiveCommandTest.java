@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Objects;
+import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,6 +119,33 @@ class ArchiveCommandTest {
         assertThat(exitCode(restore(archive))).isEqualTo(CommandLine.ExitCode.SOFTWARE);
         assertThat(errors.toString()).contains("the newest entries in the archive are damaged");
         assertThat(restored(" --at-index " + firstIndex)).isEqualTo("first");
+    }
+
+    @Test
+    void shouldShowEntriesAndChangesOfAKeyUpToDamage() throws IOException {
+        writeTwoValues();
+
+        assertThat(log("who", archive.toString(), "key")).matches("(?s)0 .*\"first\".*\"second\"\n");
+        assertThat(errors.toString()).contains("whole: archive=" + archive.resolve("node-1"), "index 1 to ");
+        assertThat(log("dump", archive.resolve("node-1").toString(), "--from=" + firstIndex, "--to=" + firstIndex))
+                .matches("0 +index .*\n +" + firstIndex + " .*\n");
+
+        final Path file = archive.resolve("node-1/00000000000000000001.entries");
+        final byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length - 1] ^= 1;
+        Files.write(file, bytes);
+
+        assertThat(log("dump", archive.toString())).startsWith("1 ").contains("\"first\"");
+        assertThat(errors.toString()).contains("storage is damaged: file=" + file);
+    }
+
+    /** Returns the exit code and the output. */
+    private String log(final String... arguments) {
+        output.reset();
+        final int exitCode = LogProgram.commandLine(new PrintStream(output, true, UTF_8), SystemNanoClock.INSTANCE)
+                .setErr(new PrintWriter(errors, true))
+                .execute(arguments);
+        return exitCode + " " + output.toString(UTF_8);
     }
 
     @Test
