@@ -178,6 +178,11 @@ public final class ClientConfig {
         return tls.over(SelectorProvider.provider());
     }
 
+    /** Returns whether the client never uses TLS. */
+    boolean isPlain() {
+        return tls.mode() == TlsMode.OFF;
+    }
+
     /** Returns the proof that this client may administer the cluster; empty if there is none. */
     byte[] credentials() {
         return credentials;

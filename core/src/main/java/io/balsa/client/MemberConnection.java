@@ -291,7 +291,11 @@ final class MemberConnection implements AutoCloseable {
         if (count > 0) {
             silence.onReceived(nowNs);
         }
-        messages.read();
+        if (phase == Phase.GREETING && connection.needsTls()) {
+            onRefused(config.isPlain(), NodeConnection.NEEDS_TLS);
+        } else {
+            messages.read();
+        }
     }
 
     private boolean onMessage(
@@ -299,7 +303,11 @@ final class MemberConnection implements AutoCloseable {
             throws IOException {
         if (header.templateId() == ClientRefusedDecoder.TEMPLATE_ID) {
             refused.wrap(buffer, offset, header.blockLength(), header.version());
-            return onRefused(refused.reasonRaw(), refused.reasonText());
+            final int reason = refused.reasonRaw();
+            final boolean isMismatch = reason == RefusalReason.CLUSTER_MISMATCH.value()
+                    || reason == RefusalReason.VERSION_MISMATCH.value();
+            onRefused(isMismatch, refused.reasonText());
+            return true;
         }
         if (header.version() != MessageHeaderDecoder.SCHEMA_VERSION) {
             return false;
@@ -397,14 +405,11 @@ final class MemberConnection implements AutoCloseable {
     }
 
     /** Before the first success, a mismatch is an error of the user. Later, it is a problem of that node. */
-    private boolean onRefused(final int reason, final String text) {
-        final boolean isMismatch =
-                reason == RefusalReason.CLUSTER_MISMATCH.value() || reason == RefusalReason.VERSION_MISMATCH.value();
+    private void onRefused(final boolean isMismatch, final String text) {
         fail("refused: " + text, nowNs);
         if (isMismatch && wantsLeader && found == 0) {
             throw new ConnectionRefusedException("refused by " + address + ": " + text);
         }
-        return true;
     }
 
     private void watchTime() {

@@ -6,9 +6,11 @@ import io.balsa.link.ReceiveBuffer;
 import io.balsa.link.SendBuffer;
 import io.balsa.link.SocketLink;
 import io.balsa.tls.NodeCertificate;
+import io.balsa.tls.TlsRecord;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
+import java.nio.ByteOrder;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
@@ -26,7 +28,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeConnection implements AutoCloseable {
     /** Reason to report if the other side closes a new connection without a message. */
-    static final String NO_GREETING = "closed without a greeting, as the port for other nodes does, or a port with TLS";
+    static final String NO_GREETING = "closed without a greeting, as the port for other nodes does";
+
+    static final String NEEDS_TLS =
+            "the node requires TLS, and this client has connected without it; set tls.mode and the"
+                    + " files of a certificate: for the scripts in the file that BALSA_TLS names, in a program with ClientConfig.Builder.tls";
 
     private final Selector selector;
     private final ReceiveBuffer receiveBuffer;
@@ -100,6 +106,12 @@ final class NodeConnection implements AutoCloseable {
     /** Reads the available bytes; returns their number, or -1 at the end of the stream. */
     int receive() throws IOException {
         return receiveBuffer.fill(link());
+    }
+
+    /** Returns whether the node has answered that it requires TLS. Valid only before the first message of a connection. */
+    boolean needsTls() {
+        return receiveBuffer.available() >= Integer.BYTES
+                && TlsRecord.isRejection(receiveBuffer.buffer().getInt(receiveBuffer.offset(), ByteOrder.BIG_ENDIAN));
     }
 
     /** Writes as much as the link accepts. */

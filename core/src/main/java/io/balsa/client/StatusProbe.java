@@ -274,6 +274,9 @@ public final class StatusProbe implements AutoCloseable {
         if (connection.receive() < 0) {
             throw new IOException(heard ? "closed by the node" : NodeConnection.NO_GREETING);
         }
+        if (!heard && connection.needsTls()) {
+            throw new IOException(NodeConnection.NEEDS_TLS);
+        }
         final ReceiveBuffer received = connection.receiveBuffer();
         int length = received.next();
         while (length > 0) {

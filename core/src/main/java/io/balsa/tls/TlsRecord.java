@@ -20,7 +20,25 @@ public final class TlsRecord {
     /** Type of a handshake, and the first byte of the version. */
     private static final short HANDSHAKE = 22 << 8 | 3;
 
+    /** The fatal alert "unexpected message" (RFC 8446, section 6), with which a node answers a plain connection. */
+    private static final byte[] REJECTION = {21, 3, 3, 0, 2, 2, 10};
+
     private TlsRecord() {}
+
+    /** Returns the record that tells the other side of a plain connection that TLS is required. */
+    static ByteBuffer rejection() {
+        return ByteBuffer.wrap(REJECTION).asReadOnlyBuffer();
+    }
+
+    /**
+     * Returns whether the first bytes from a node say that it requires TLS. In a plain answer, they would be the length of a message of 193 KiB,
+     * and the first message is always shorter.
+     *
+     * @param first the first four bytes as a big-endian number
+     */
+    public static boolean isRejection(final int first) {
+        return first == rejection().getInt();
+    }
 
     /**
      * Returns whether the first two bytes of a connection begin a TLS handshake. In a plain connection, these bytes are the length of the

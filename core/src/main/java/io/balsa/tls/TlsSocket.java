@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. It never blocks.
  */
 final class TlsSocket extends SocketChannel implements TlsChannel {
+    /** More than a plain client or node sends before it waits for an answer. */
+    private static final int PLAIN_GREETING_BYTES = 1024;
+
     private final TlsSockets sockets;
     private final SocketChannel inner;
     private final boolean isClient;
@@ -132,7 +135,11 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         } else if (sockets.isOptional()) {
             isPlain = true;
         } else {
-            throw rejected(new IOException("the other side does not use TLS; set its tls.mode"));
+            final IOException reason = rejected(new IOException("the other side does not use TLS; set its tls.mode"));
+            // A socket that is closed with unread bytes sends a reset, and the other side may then miss the answer.
+            inner.read(ByteBuffer.allocate(PLAIN_GREETING_BYTES));
+            inner.write(TlsRecord.rejection());
+            throw reason;
         }
         return true;
     }

@@ -136,7 +136,7 @@ class CommandLineTest {
             assertThat(cluster(line + " --at 127.0.0.1:" + server.getLocalPort()))
                     .isEqualTo(1);
 
-            assertThat(errors.toString()).contains("closed without a greeting", "a port with TLS");
+            assertThat(errors.toString()).contains("closed without a greeting", "the port for other nodes");
         }
     }
 

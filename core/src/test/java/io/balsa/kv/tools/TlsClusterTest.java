@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
-import io.balsa.client.NoLeaderException;
+import io.balsa.client.ConnectionRefusedException;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.node.Member;
@@ -90,8 +90,14 @@ class TlsClusterTest {
         try (KvClient encrypted = client(authority.client(TlsMode.REQUIRED))) {
             write(encrypted, "last");
         }
-        final ClientConfig plain = config(TlsConfig.OFF, Duration.ofSeconds(1));
-        assertThatThrownBy(() -> KvClient.connect(plain).close()).isInstanceOf(NoLeaderException.class);
+        final ClientConfig plain = config(TlsConfig.OFF, Duration.ofSeconds(30));
+        assertThatThrownBy(() -> KvClient.connect(plain).close())
+                .isInstanceOf(ConnectionRefusedException.class)
+                .hasMessageContaining("the node requires TLS");
+        try (BalsaClient client = BalsaClient.open(plain)) {
+            assertThatThrownBy(() -> client.status(members[0].clientAddress()))
+                    .hasMessageContaining("the node requires TLS");
+        }
     }
 
     @Test
