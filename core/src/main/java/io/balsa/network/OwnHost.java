@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
 
-/** Finds the address that this machine has in the network of another one. */
+/** Finds the address that this machine has in the network of another one, and recognizes addresses that no other machine can use. */
 public final class OwnHost {
     private OwnHost() {}
 
@@ -29,5 +29,26 @@ public final class OwnHost {
             final String text = InetAddress.getByAddress(own.getAddress()).getHostAddress();
             return own instanceof Inet6Address ? "[" + text + "]" : text;
         }
+    }
+
+    /**
+     * Returns whether an address leads every machine to itself.
+     *
+     * @param address {@code host:port}; the call blocks while a name is resolved
+     */
+    public static boolean isLoopbackEverywhere(final String address) {
+        final InetSocketAddress found = MemberAddress.parse(address).resolve();
+        return !found.isUnresolved() && isLoopbackEverywhere(found.getHostString(), found.getAddress());
+    }
+
+    /**
+     * Returns whether a host leads every machine to itself. Of all names, this is only true for localhost. On Debian, the name of a machine has
+     * a loopback address, but only on that machine.
+     *
+     * @param address the address of the host on this machine
+     */
+    public static boolean isLoopbackEverywhere(final String host, final InetAddress address) {
+        return address.isLoopbackAddress()
+                && (host.equals(address.getHostAddress()) || host.contains(":") || "localhost".equalsIgnoreCase(host));
     }
 }

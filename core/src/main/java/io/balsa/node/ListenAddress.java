@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.network.OwnHost;
 import io.balsa.tls.TlsMode;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -71,7 +72,7 @@ final class ListenAddress {
         if (!own.isLoopbackAddress() || !isAnyElsewhere(config, names)) {
             return new InetSocketAddress(own, port);
         }
-        if (!isName(host, own)) {
+        if (OwnHost.isLoopbackEverywhere(host, own)) {
             warnOfOthers(config, host, port);
             return new InetSocketAddress(own, port);
         }
@@ -103,11 +104,6 @@ final class ListenAddress {
                             + " each of them to itself: host=" + host
                             + "; write one that they can reach, the same on every node, and use bind to listen on another");
         }
-    }
-
-    /** A loopback address in the settings is intended. */
-    private static boolean isName(final String host, final InetAddress address) {
-        return !host.equals(address.getHostAddress()) && !"localhost".equalsIgnoreCase(host) && !host.contains(":");
     }
 
     private static boolean isAnyElsewhere(

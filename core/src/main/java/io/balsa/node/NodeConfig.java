@@ -242,6 +242,15 @@ public final class NodeConfig {
         return SettingText.of(directory);
     }
 
+    /**
+     * Reads the value of a setting that names a file or a directory.
+     *
+     * @throws IllegalArgumentException if a node would reject the value
+     */
+    public static Path pathOf(final String key, final String value) {
+        return SettingText.path(key, value.trim());
+    }
+
     private void check() {
         if (clusterId == 0) {
             throw new IllegalArgumentException(

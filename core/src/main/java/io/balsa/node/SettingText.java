@@ -63,6 +63,10 @@ final class SettingText {
         return PathText.parse(value);
     }
 
+    static Path path(final String key, final String value) {
+        return key.endsWith(".dir") ? directory(key, value) : PathText.parse(unquoted(value));
+    }
+
     static int[] ids(final String key, final String value) {
         if (!ID_LIST.matcher(value).matches()) {
             throw new IllegalArgumentException(

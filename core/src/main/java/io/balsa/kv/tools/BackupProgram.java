@@ -123,7 +123,7 @@ public final class BackupProgram {
         final ClusterBackup backup =
                 new ClusterBackup(disk, user, spec.commandLine().getErr());
         if (addresses == null) {
-            final ClusterProcesses cluster = ClusterProgram.findCluster(folder);
+            final ClusterFolder cluster = ClusterProgram.findCluster(folder);
             print("backup", backup.create(cluster.clientAddresses(), cluster.clusterId(), file, timeout));
         } else {
             print("backup", backup.create(addresses, ANY_CLUSTER, file, timeout));

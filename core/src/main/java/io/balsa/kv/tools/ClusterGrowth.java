@@ -31,7 +31,6 @@ final class ClusterGrowth {
 
     /** Adds a node. Starts nodes of the cluster that are not running. */
     void grow(final ClusterProcesses before) {
-        before.checkWhole();
         before.start();
         final int leaderId = before.awaitLeader(startTimeout);
         // This changes nothing. But if the user may not add nodes, it fails before the folder is changed.
@@ -74,7 +73,7 @@ final class ClusterGrowth {
     }
 
     private void restart(final ClusterProcesses cluster, final NodeProcess node) {
-        cluster.restart(node, startTimeout);
+        cluster.restart(node.member().nodeId(), startTimeout);
         out.println("node " + node.member().nodeId() + " started: pid=" + node.pid());
     }
 

@@ -17,9 +17,6 @@ import java.util.Properties;
  * <p>Threading: one owner; blocks.
  */
 final class ClusterMembers {
-    /** For a survey that decides only about the words of a message. A dead node must not delay its own removal for long. */
-    private static final Duration GLANCE_TIMEOUT = Duration.ofSeconds(2);
-
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
     private static final long TELL_INTERVAL_NS = 2_000_000_000L;
 
@@ -47,29 +44,18 @@ final class ClusterMembers {
         return ClientConfig.builder().members(addresses).clusterId(clusterId);
     }
 
-    /** Adds all nodes to a table. The id of a node that does not answer is unknown, unless another one names it. */
-    void addTo(final StatusTable table) {
+    /**
+     * Asks all nodes for their status.
+     *
+     * @throws ClusterException when no node answers
+     */
+    ClusterSurvey surveyRunning() {
         final ClusterSurvey survey = survey();
         if (survey.reports().isEmpty()) {
             throw new ClusterException("no node answers: " + String.join(", ", survey.problems())
                     + "; check that the nodes are running, and that these are their client ports");
         }
-        survey.nodes().forEach(node -> table.add(node.nodeId(), node.address(), 0, node.report()));
-    }
-
-    /** Prints the members for which the leader has no address. The status table has no line for them. */
-    static void printWithoutAddress(final String leader, final PrintStream out) {
-        try (StatusProbe probe = StatusProbe.of(leader, 0)) {
-            probe.ask(PROBE_TIMEOUT);
-            for (final int nodeId : probe.membersWithoutAddress()) {
-                out.println();
-                out.println("Node " + nodeId
-                        + " is a member without an address, as after an interrupted join. Start it, or run: cluster remove "
-                        + nodeId + " --at " + leader);
-            }
-        } catch (final ClientException e) {
-            out.println("The leader no longer answers: " + e.getMessage());
-        }
+        return survey;
     }
 
     /** Transfers leadership to a node. The members may reach a node that this machine cannot, so the attempt is always made. */
@@ -96,10 +82,7 @@ final class ClusterMembers {
 
     /** Removes a node from the members. An unknown id is no error: the command may be repeated, and a learner may have no address. */
     void remove(final int nodeId) {
-        final ClusterSurvey survey = survey(GLANCE_TIMEOUT);
-        final boolean isUnknown =
-                survey.problems().isEmpty() && survey.nodes().stream().noneMatch(node -> node.nodeId() == nodeId);
-        change(ClusterOperation.REMOVE, nodeId, "is not a member any more" + (isUnknown ? ", or never was" : ""));
+        change(ClusterOperation.REMOVE, nodeId, "is not a member now");
     }
 
     /**
@@ -186,10 +169,6 @@ final class ClusterMembers {
 
     /** Asks all nodes for their status. */
     ClusterSurvey survey() {
-        return survey(PROBE_TIMEOUT);
-    }
-
-    private ClusterSurvey survey(final Duration timeout) {
-        return ClusterSurvey.of(List.of(addresses.split(",", -1)), clusterId, timeout);
+        return ClusterSurvey.of(List.of(addresses.split(",", -1)), clusterId, PROBE_TIMEOUT);
     }
 }

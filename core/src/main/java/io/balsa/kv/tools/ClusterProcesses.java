@@ -1,6 +1,5 @@
 package io.balsa.kv.tools;
 
-import io.balsa.client.StatusReport;
 import io.balsa.network.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
@@ -16,7 +15,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes of a cluster on this machine. Each node is a process, and listens on loopback.
@@ -29,27 +27,18 @@ import org.jspecify.annotations.Nullable;
  *   FOLDER/node-2/
  * </pre>
  *
- * <p>A folder can instead contain a single {@link JoinedNode}, whose cluster is elsewhere.
- *
- * <p>The nodes keep running when this object or its process ends, unless {@link #close} is called.
- *
  * <p>Threading: one thread.
  */
-public final class ClusterProcesses implements AutoCloseable {
+public final class ClusterProcesses extends ClusterFolder {
     /** Maximum number of nodes of a cluster on one machine. */
     public static final int MAX_SIZE = 9;
 
     private static final int NO_NODE = 0;
     private static final String HOST = "127.0.0.1";
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Path folder;
-    private final long clusterId;
     private final String firstMembers;
     private final int joiningId;
     private final MonitoringPorts monitoringPorts;
-    private final List<NodeProcess> nodes;
-    private final @Nullable JoinedNode joined;
 
     private ClusterProcesses(
             final Path folder,
@@ -58,29 +47,17 @@ public final class ClusterProcesses implements AutoCloseable {
             final int joiningId,
             final List<Member> members,
             final MonitoringPorts monitoringPorts) {
-        this.folder = folder;
-        this.clusterId = clusterId;
+        super(
+                folder,
+                clusterId,
+                members.stream()
+                        .map(member -> new NodeProcess(
+                                member, monitoringPorts.of(member.nodeId()), nodeFolder(folder, member.nodeId())))
+                        .toList());
         this.firstMembers = firstMembers;
         this.joiningId = joiningId;
         this.monitoringPorts = monitoringPorts;
-        this.nodes = members.stream()
-                .map(member -> new NodeProcess(
-                        member, monitoringPorts.of(member.nodeId()), nodeFolder(folder, member.nodeId())))
-                .toList();
-        joined = null;
         ClusterTls.useFor(folder);
-    }
-
-    private ClusterProcesses(final JoinedNode node) {
-        final NodeConfig config = node.config();
-        folder = node.folder();
-        clusterId = config.clusterId();
-        firstMembers = "";
-        joiningId = NO_NODE;
-        monitoringPorts = MonitoringPorts.NONE;
-        nodes = List.of(new NodeProcess(config.self(), 0, nodeFolder(folder, node.nodeId())));
-        joined = node;
-        ClusterTls.useForJoined(config.tls());
     }
 
     /**
@@ -101,7 +78,7 @@ public final class ClusterProcesses implements AutoCloseable {
         final ClusterProcesses cluster = existing.get();
         cluster.checkReplaceable(size);
         final IntStream nodeIds =
-                cluster.nodes.stream().mapToInt(node -> node.member().nodeId());
+                cluster.nodes().stream().mapToInt(node -> node.member().nodeId());
         return cluster.with(cluster.joiningId, members(nodeIds, firstPort), MonitoringPorts.NONE, profile);
     }
 
@@ -126,20 +103,19 @@ public final class ClusterProcesses implements AutoCloseable {
                 .write(profile);
     }
 
-    /** Returns the folder of a node in the folder of a cluster. */
-    public static Path nodeFolder(final Path folder, final int nodeId) {
-        return folder.resolve("node-" + nodeId);
-    }
-
     /**
      * Finds the cluster in a folder, whether it is running or not.
      *
-     * @throws ClusterException when its description cannot be read
+     * @throws ClusterException when its description cannot be read, or the folder contains a node of a cluster that is elsewhere
      */
     public static Optional<ClusterProcesses> find(final Path folder) {
+        return in(folder).map(ClusterFolder::whole);
+    }
+
+    static Optional<ClusterProcesses> findWhole(final Path folder) {
         final Path file = folder.resolve("cluster.properties");
         if (!Files.exists(file)) {
-            return JoinedNode.find(folder).map(ClusterProcesses::new);
+            return Optional.empty();
         }
         try {
             final Properties properties = PropertyFiles.load(file);
@@ -159,34 +135,6 @@ public final class ClusterProcesses implements AutoCloseable {
         }
     }
 
-    /** Returns the folder of the cluster. */
-    public Path folder() {
-        return folder;
-    }
-
-    /** Returns the cluster id. Nodes reject nodes and clients that have another one. */
-    public long clusterId() {
-        return clusterId;
-    }
-
-    /** Returns all nodes by id. */
-    public List<NodeProcess> nodes() {
-        return nodes;
-    }
-
-    /**
-     * Returns one node.
-     *
-     * @throws IllegalArgumentException when no node has this id
-     */
-    public NodeProcess node(final int nodeId) {
-        return nodes.stream()
-                .filter(node -> node.member().nodeId() == nodeId)
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "no such node: node=" + nodeId + "; use one of " + ids(members())));
-    }
-
     /** Returns the id of the new node that is not a voter yet; 0 if there is none. */
     int joiningId() {
         return joiningId;
@@ -197,16 +145,16 @@ public final class ClusterProcesses implements AutoCloseable {
         if (joiningId != NO_NODE) {
             return this;
         }
-        if (nodes.size() == MAX_SIZE) {
-            throw new ClusterException("a cluster on one machine has at most " + MAX_SIZE + " nodes: dir=" + folder
+        if (nodes().size() == MAX_SIZE) {
+            throw new ClusterException("a cluster on one machine has at most " + MAX_SIZE + " nodes: dir=" + folder()
                     + "; remove one first");
         }
         // A removed node keeps its data directory, which a new node must not use.
         int nodeId = leastId;
-        while (Files.exists(nodeFolder(folder, nodeId))) {
+        while (Files.exists(nodeFolder(folder(), nodeId))) {
             nodeId++;
         }
-        final int highestPort = nodes.stream()
+        final int highestPort = nodes().stream()
                 .mapToInt(
                         node -> Math.max(node.member().peerPort(), node.member().clientPort()))
                 .max()
@@ -218,7 +166,7 @@ public final class ClusterProcesses implements AutoCloseable {
 
     /** Encrypts all connections from the next start on, with certificates of a {@link TestAuthority}. No node may be running. */
     public ClusterProcesses withTls() {
-        ClusterTls.create(folder);
+        ClusterTls.create(folder());
         return with(joiningId, members(), monitoringPorts, profile());
     }
 
@@ -234,38 +182,39 @@ public final class ClusterProcesses implements AutoCloseable {
         return with(joiningId == nodeId ? NO_NODE : joiningId, members, monitoringPorts, profile());
     }
 
-    /** Returns the client addresses of all nodes: {@code host:port,host:port}. */
-    public String clientAddresses() {
-        // A running node knows the current members. Those in its settings may have moved or left.
-        return joined != null && !nodes.get(0).isRunning()
-                ? joined.clientAddresses()
-                : members().stream().map(Member::clientAddress).collect(Collectors.joining(","));
+    @Override
+    void onRemoved(final int nodeId) {
+        without(nodeId);
     }
 
-    /** @throws ClusterException when the other nodes of the cluster are elsewhere */
-    void checkWhole() {
-        if (joined != null) {
-            throw new ClusterException("this folder contains only one node of a cluster: dir=" + folder
-                    + "; change its settings in " + joined.settingsFile() + ", and add nodes with: cluster join");
+    @Override
+    public String clientAddresses() {
+        return members().stream().map(Member::clientAddress).collect(Collectors.joining(","));
+    }
+
+    @Override
+    void checkReachable() {
+        if (!isRunning()) {
+            throw new ClusterException("no node is running: dir=" + folder() + "; start them with: cluster start");
         }
     }
 
-    /** Returns whether the folder contains only one node of a cluster whose other nodes are elsewhere. */
-    boolean isJoined() {
-        return joined != null;
+    @Override
+    ClusterProcesses whole() {
+        return this;
     }
 
     /**
      * Returns whether any node is running. A node that answers counts too, because a process in another container is not visible.
      */
     public boolean isRunning() {
-        return nodes.stream().anyMatch(NodeProcess::isRunning)
-                || nodes.stream().anyMatch(node -> status(node).isPresent());
+        return nodes().stream().anyMatch(NodeProcess::isRunning)
+                || nodes().stream().anyMatch(node -> status(node).isPresent());
     }
 
     /** Starts all nodes that are not running, except a joining one. */
     public void start() {
-        nodes.stream().filter(node -> !node.isRunning() && !isJoining(node)).forEach(this::start);
+        nodes().stream().filter(node -> !node.isRunning() && !isJoining(node)).forEach(this::start);
     }
 
     private void start(final NodeProcess node) {
@@ -275,15 +224,11 @@ public final class ClusterProcesses implements AutoCloseable {
 
     /** Checks the settings of a node, and updates the paths in them, because the folder may have been moved or copied. */
     private void rewriteSettings(final NodeProcess node) {
-        if (joined != null) {
-            // Its settings may change its address, so they were taken over before this object was created.
-            return;
-        }
         try {
             configure(node, node.profile());
         } catch (final IOException e) {
             throw new ClusterException(
-                    "the settings of a node cannot be written: folder=" + folder + ", cause=" + e, e);
+                    "the settings of a node cannot be written: folder=" + folder() + ", cause=" + e, e);
         }
     }
 
@@ -294,77 +239,38 @@ public final class ClusterProcesses implements AutoCloseable {
      * @throws ClusterException on timeout, or when a node stops; the message includes the last lines of a node's log
      */
     public int awaitLeader(final Duration timeout) {
-        final List<NodeProcess> awaited = nodes.stream()
+        final List<NodeProcess> awaited = nodes().stream()
                 .filter(node -> node.isRunning() && !isJoining(node))
                 .toList();
-        return answers().awaitLeader(awaited, nodes, timeout);
+        return answers().awaitLeader(awaited, nodes(), timeout);
     }
 
-    /** Returns the status of a node; empty if the node does not answer. */
-    public Optional<StatusReport> status(final NodeProcess node) {
-        return answers().status(node);
-    }
-
-    /**
-     * Waits until a node answers.
-     *
-     * @throws ClusterException on timeout, or when the node stops; the message includes the last lines of its log
-     */
-    public void awaitAnswer(final NodeProcess node, final Duration timeout) {
-        answers().await(node, timeout);
-    }
-
-    /** Stops a node if it is running, starts it, and waits until it answers. */
-    void restart(final NodeProcess node, final Duration timeout) {
+    @Override
+    NodeProcess restart(final int nodeId, final Duration timeout) {
+        final NodeProcess node = node(nodeId);
         // Before the node is stopped, because it could not start again with invalid settings.
         rewriteSettings(node);
         stop(List.of(node));
         node.start(isJoining(node));
         awaitAnswer(node, timeout);
-    }
-
-    /**
-     * Asks nodes to shut down and waits for them. Kills those that take too long.
-     *
-     * @return the nodes that had to be killed
-     */
-    public List<NodeProcess> stop(final List<NodeProcess> stopped) {
-        stopped.forEach(NodeProcess::terminate);
-        final long deadlineNs = System.nanoTime() + STOP_TIMEOUT.toNanos();
-        final List<NodeProcess> killed = new ArrayList<>();
-        for (final NodeProcess node : stopped) {
-            if (!node.awaitEnd(Duration.ofNanos(Math.max(0, deadlineNs - System.nanoTime())))) {
-                node.kill();
-                killed.add(node);
-            }
-        }
-        return killed;
-    }
-
-    /** Kills all nodes that are still running. */
-    @Override
-    public void close() {
-        nodes.forEach(NodeProcess::kill);
-    }
-
-    private NodeAnswers answers() {
-        return new NodeAnswers(clusterId);
+        return node;
     }
 
     private void checkReplaceable(final int size) {
-        final List<Integer> running = nodes.stream()
+        final List<Integer> running = nodes().stream()
                 .filter(NodeProcess::isRunning)
                 .map(node -> node.member().nodeId())
                 .toList();
         if (!running.isEmpty()) {
-            throw new ClusterException("a cluster of " + nodes.size() + " nodes is already running: folder=" + folder
+            throw new ClusterException("a cluster of " + nodes().size() + " nodes is already running: folder="
+                    + folder()
                     + ", running=" + running + "; to start one of its nodes: cluster restart I; for a new cluster,"
                     + " stop this one, or use another folder with --dir");
         }
         new NodesElsewhere(this).checkNone();
-        if (size != nodes.size()) {
-            throw new ClusterException("the folder contains a cluster of another size: folder=" + folder
-                    + ", nodes=" + nodes.size() + ", wanted=" + size
+        if (size != nodes().size()) {
+            throw new ClusterException("the folder contains a cluster of another size: folder=" + folder()
+                    + ", nodes=" + nodes().size() + ", wanted=" + size
                     + "; start it without a number, and change its size with: cluster add, cluster remove I; for a new"
                     + " cluster, use another folder with --dir");
         }
@@ -375,7 +281,7 @@ public final class ClusterProcesses implements AutoCloseable {
     }
 
     private List<Member> members() {
-        return nodes.stream().map(NodeProcess::member).toList();
+        return nodes().stream().map(NodeProcess::member).toList();
     }
 
     private static String ids(final List<Member> members) {
@@ -400,9 +306,9 @@ public final class ClusterProcesses implements AutoCloseable {
     /** Returns the profile, which is the same for all nodes. */
     NodeProfile profile() {
         try {
-            return nodes.get(0).profile();
+            return nodes().get(0).profile();
         } catch (final IOException e) {
-            throw new ClusterException("the settings of a node cannot be read: folder=" + folder + ", cause=" + e, e);
+            throw new ClusterException("the settings of a node cannot be read: folder=" + folder() + ", cause=" + e, e);
         }
     }
 
@@ -412,8 +318,7 @@ public final class ClusterProcesses implements AutoCloseable {
             final List<Member> members,
             final MonitoringPorts ports,
             final NodeProfile profile) {
-        checkWhole();
-        return new ClusterProcesses(folder, clusterId, firstMembers, newJoiningId, members, ports.with(members))
+        return new ClusterProcesses(folder(), clusterId(), firstMembers, newJoiningId, members, ports.with(members))
                 .write(profile);
     }
 
@@ -423,39 +328,39 @@ public final class ClusterProcesses implements AutoCloseable {
             return this;
         } catch (final IOException e) {
             throw new ClusterException(
-                    "the cluster's folder cannot be written: folder=" + folder + ", cause=" + e
+                    "the cluster's folder cannot be written: folder=" + folder() + ", cause=" + e
                             + "; use another folder with --dir",
                     e);
         }
     }
 
     private void writeFiles(final NodeProfile profile) throws IOException {
-        Files.createDirectories(folder);
-        for (final NodeProcess node : nodes) {
+        Files.createDirectories(folder());
+        for (final NodeProcess node : nodes()) {
             configure(node, profile);
         }
         final Properties description = new Properties();
-        description.setProperty("cluster.id", Long.toString(clusterId));
+        description.setProperty("cluster.id", Long.toString(clusterId()));
         description.setProperty("members", membersText());
         description.setProperty("first.members", firstMembers);
         description.setProperty("joining", Integer.toString(joiningId));
         description.setProperty("monitoring.ports", monitoringPorts.toString());
-        PropertyFiles.store(folder.resolve("cluster.properties"), description);
+        PropertyFiles.store(folder().resolve("cluster.properties"), description);
     }
 
     private void configure(final NodeProcess node, final NodeProfile profile) throws IOException {
         final Properties settings = new Properties();
         settings.putAll(profile.nodeProperties());
         node.keepZone(settings);
-        settings.putAll(ClusterTls.ofNode(folder, clusterId, node.member().nodeId()));
-        settings.setProperty("cluster.id", Long.toString(clusterId));
+        settings.putAll(ClusterTls.ofNode(folder(), clusterId(), node.member().nodeId()));
+        settings.setProperty("cluster.id", Long.toString(clusterId()));
         settings.setProperty("node.id", Integer.toString(node.member().nodeId()));
         settings.setProperty("members", membersText());
         settings.setProperty("first.members", firstMembers);
         settings.setProperty("data.dir", NodeConfig.settingOf(node.dataDirectory()));
         // This only checks. The file gets no defaults, so an older release can start with it, too.
         NodeConfig.fromProperties(settings);
-        settings.putAll(ClusterEtcd.ofNode(folder, members(), node.member().nodeId()));
+        settings.putAll(ClusterEtcd.ofNode(folder(), members(), node.member().nodeId()));
         node.configure(settings, profile.jvmArguments());
     }
 

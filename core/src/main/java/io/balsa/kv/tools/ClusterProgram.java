@@ -1,11 +1,11 @@
 package io.balsa.kv.tools;
 
-import io.balsa.client.StatusReport;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -116,17 +116,12 @@ public final class ClusterProgram {
         if (size != null) {
             ClusterProcesses.checkSize(size);
         }
-        if (JoinedNode.find(folder()).isPresent()) {
-            final ClusterProcesses joined = cluster();
-            if (size != null || wantedPort != null || profileName != null || tls || etcd) {
-                joined.checkWhole();
-            }
-            final NodeProcess node = joined.nodes().get(0);
-            if (node.isRunning()) {
-                throw new ClusterException(
-                        "the node is already running: node=" + node.member().nodeId() + ", pid=" + node.pid());
-            }
-            return restart(node.member().nodeId());
+        final boolean hasOptions = size != null || wantedPort != null || profileName != null || tls || etcd;
+        // The options are for a whole cluster, so ClusterStart rejects them in the folder of a single node.
+        final Optional<JoinedNode> joined = hasOptions ? Optional.empty() : JoinedNode.find(folder());
+        if (joined.isPresent()) {
+            joined.get().checkStopped();
+            return restart(joined.get().nodeId());
         }
         final @Nullable NodeProfile profile =
                 profileName == null ? null : NodeProfile.load(home().resolve("profiles"), profileName);
@@ -138,18 +133,11 @@ public final class ClusterProgram {
     int status(
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
                     final @Nullable String addresses) {
-        final StatusTable table = new StatusTable();
-        if (addresses != null || cluster().isJoined()) {
-            members(addresses).addTo(table);
-        } else {
-            final ClusterProcesses cluster = cluster();
-            for (final NodeProcess node : cluster.nodes()) {
-                final @Nullable StatusReport report = cluster.status(node).orElse(null);
-                table.add(node.member().nodeId(), node.member().clientAddress(), node.pid(), report);
-            }
-        }
-        table.lines(terminalWidth()).forEach(out::println);
-        table.leaderAddress().ifPresent(leader -> ClusterMembers.printWithoutAddress(leader, out));
+        final ClusterSurvey survey = addresses == null
+                ? ClusterSurvey.of(cluster())
+                : members(addresses).surveyRunning();
+        StatusTable.of(survey).lines(terminalWidth()).forEach(out::println);
+        survey.notesOnMissingAddresses().forEach(note -> out.println(System.lineSeparator() + note));
         return CommandLine.ExitCode.OK;
     }
 
@@ -169,10 +157,7 @@ public final class ClusterProgram {
         cluster().node(nodeId);
         final ClusterLock lock = ClusterLock.take(folder());
         try (lock) {
-            JoinedNode.find(folder()).ifPresent(JoinedNode::takeOverSettings);
-            final ClusterProcesses cluster = cluster();
-            final NodeProcess node = cluster.node(nodeId);
-            cluster.restart(node, START_TIMEOUT);
+            final NodeProcess node = cluster().restart(nodeId, START_TIMEOUT);
             out.println("node " + nodeId + " is running: pid=" + node.pid());
         }
         return CommandLine.ExitCode.OK;
@@ -210,7 +195,8 @@ public final class ClusterProgram {
         } else {
             final ClusterLock lock = ClusterLock.take(folder());
             try (lock) {
-                new ClusterGrowth(START_TIMEOUT, user, out).grow(runningCluster());
+                new ClusterGrowth(START_TIMEOUT, user, out)
+                        .grow(runningCluster().whole());
             }
         }
         return CommandLine.ExitCode.OK;
@@ -222,15 +208,12 @@ public final class ClusterProgram {
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
                     final @Nullable String addresses) {
         members(addresses, nodeId).remove(nodeId);
-        if (addresses == null
-                && cluster().nodes().stream().anyMatch(node -> node.member().nodeId() == nodeId)) {
+        if (addresses == null && cluster().contains(nodeId)) {
             final ClusterLock lock = ClusterLock.take(folder());
             try (lock) {
-                final ClusterProcesses cluster = cluster();
+                final ClusterFolder cluster = cluster();
                 cluster.stop(List.of(cluster.node(nodeId)));
-                if (!cluster.isJoined()) {
-                    cluster.without(nodeId);
-                }
+                cluster.onRemoved(nodeId);
             }
             out.println("node " + nodeId + " stopped");
         }
@@ -252,7 +235,7 @@ public final class ClusterProgram {
 
     @Command(description = "Shut down all nodes. Their data is kept.")
     int stop() {
-        final ClusterProcesses cluster = cluster();
+        final ClusterFolder cluster = cluster();
         final List<NodeProcess> running =
                 cluster.nodes().stream().filter(NodeProcess::isRunning).toList();
         final List<NodeProcess> killed = cluster.stop(running);
@@ -274,7 +257,7 @@ public final class ClusterProgram {
         return Integer.getInteger("balsa.columns", Integer.MAX_VALUE);
     }
 
-    private ClusterProcesses cluster() {
+    private ClusterFolder cluster() {
         return findCluster(folder);
     }
 
@@ -284,20 +267,18 @@ public final class ClusterProgram {
      * @param folder null when the option was not given
      * @throws ClusterException when there is none, or its folder is a copy of a running cluster's folder
      */
-    static ClusterProcesses findCluster(final @Nullable Path folder) {
+    static ClusterFolder findCluster(final @Nullable Path folder) {
         final Path place = folder(folder);
-        final ClusterProcesses cluster = ClusterProcesses.find(place)
+        final ClusterFolder cluster = ClusterFolder.in(place)
                 .orElseThrow(() ->
                         new ClusterException("no cluster here: dir=" + place + "; start one with: cluster start"));
         new NodesElsewhere(cluster).checkNoOriginal();
         return cluster;
     }
 
-    private ClusterProcesses runningCluster() {
-        final ClusterProcesses cluster = cluster();
-        if (!cluster.isJoined() && !cluster.isRunning()) {
-            throw new ClusterException("no node is running: dir=" + folder() + "; start them with: cluster start");
-        }
+    private ClusterFolder runningCluster() {
+        final ClusterFolder cluster = cluster();
+        cluster.checkReachable();
         return cluster;
     }
 
@@ -306,14 +287,14 @@ public final class ClusterProgram {
         if (addresses != null) {
             return new ClusterMembers(addresses, 0, user, out);
         }
-        final ClusterProcesses cluster = runningCluster();
+        final ClusterFolder cluster = runningCluster();
         return new ClusterMembers(cluster.clientAddresses(), cluster.clusterId(), user, out);
     }
 
-    /** @param addresses null for the cluster on this machine, which must contain the node */
+    /** @param addresses null for the cluster on this machine, which must have the node in its folder or among its members */
     private ClusterMembers members(final @Nullable String addresses, final int nodeId) {
-        if (addresses == null && !cluster().isJoined()) {
-            runningCluster().node(nodeId);
+        if (addresses == null && !runningCluster().contains(nodeId)) {
+            ClusterSurvey.of(cluster()).checkKnown(nodeId);
         }
         return members(addresses);
     }

@@ -64,10 +64,11 @@ final class ClusterStart {
             final boolean etcd) {
         final ClusterLock lock = ClusterLock.take(folder);
         try (lock) {
+            final Optional<ClusterProcesses> existing = ClusterProcesses.find(folder);
             if (etcd) {
                 ClusterEtcd.create(folder);
             }
-            final ClusterProcesses described = describe(size, firstPort, profile);
+            final ClusterProcesses described = describe(existing, size, firstPort, profile);
             final ClusterProcesses cluster = tls ? described.withTls() : described;
             cluster.nodes().forEach(this::printPlace);
             isStarting = true;
@@ -117,10 +118,10 @@ final class ClusterStart {
     }
 
     private ClusterProcesses describe(
+            final Optional<ClusterProcesses> existing,
             final @Nullable Integer size,
             final @Nullable Integer wantedPort,
             final @Nullable NodeProfile wantedProfile) {
-        final Optional<ClusterProcesses> existing = ClusterProcesses.find(folder);
         final NodeProfile profile = wantedProfile != null
                 ? wantedProfile
                 : existing.map(ClusterProcesses::profile).orElseGet(NodeProfile::ofDefaults);

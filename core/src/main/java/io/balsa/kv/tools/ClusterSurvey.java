@@ -3,12 +3,14 @@ package io.balsa.kv.tools;
 import io.balsa.client.ClientException;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
+import io.balsa.codec.sbe.client.NodeRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +24,20 @@ final class ClusterSurvey {
      *
      * @param nodeId 0 if unknown
      * @param report null if the node does not answer
+     * @param process null if the node is not in the folder of the command
      */
-    record Node(int nodeId, String address, @Nullable StatusReport report) {}
+    record Node(
+            int nodeId,
+            String address,
+            @Nullable StatusReport report,
+            @Nullable NodeProcess process) {
+        Node(final int nodeId, final String address, final @Nullable StatusReport report) {
+            this(nodeId, address, report, null);
+        }
+    }
+
+    /** The nodes of a folder are on this machine, and a frozen one must not delay the answer for long. */
+    private static final Duration FOLDER_TIMEOUT = Duration.ofSeconds(2);
 
     private final Duration timeout;
     private final List<Node> nodes = new ArrayList<>();
@@ -32,6 +46,9 @@ final class ClusterSurvey {
     private @Nullable StatusReport newest;
 
     private Map<Integer, String> otherMembers = Map.of();
+    private String leaderAddress = "";
+    /** The members for which the leader has no address. */
+    private List<Integer> withoutAddress = List.of();
 
     private ClusterSurvey(final Duration timeout) {
         this.timeout = timeout;
@@ -53,6 +70,20 @@ final class ClusterSurvey {
                 survey.nodes.sort(Comparator.comparingInt(Node::nodeId));
             }
         }
+        return survey;
+    }
+
+    /** Asks the nodes of a folder, and the other members of their cluster. */
+    static ClusterSurvey of(final ClusterFolder folder) {
+        final ClusterSurvey survey =
+                of(List.of(folder.clientAddresses().split(",", -1)), folder.clusterId(), FOLDER_TIMEOUT);
+        for (final NodeProcess process : folder.nodes()) {
+            final int nodeId = process.member().nodeId();
+            survey.add(nodeId, process.member().clientAddress(), folder.clusterId());
+            survey.nodes.replaceAll(
+                    node -> node.nodeId() == nodeId ? new Node(nodeId, node.address(), node.report(), process) : node);
+        }
+        survey.nodes.sort(Comparator.comparingInt(Node::nodeId));
         return survey;
     }
 
@@ -88,6 +119,25 @@ final class ClusterSurvey {
         return nodes.stream().mapToInt(Node::nodeId).max().orElse(0);
     }
 
+    /** @throws IllegalArgumentException when the nodes that answer do not know a node */
+    void checkKnown(final int nodeId) {
+        final List<Integer> known = Stream.concat(nodes.stream().map(Node::nodeId), withoutAddress.stream())
+                .filter(id -> id != 0)
+                .toList();
+        if (newest != null && !known.contains(nodeId)) {
+            throw ClusterFolder.noSuchNode(nodeId, known);
+        }
+    }
+
+    /** Returns a sentence for each member that could not be asked, because the leader has no address for it. */
+    List<String> notesOnMissingAddresses() {
+        return withoutAddress.stream()
+                .map(nodeId -> "Node " + nodeId
+                        + " is a member without an address, as after an interrupted join. Start it, or run: cluster remove "
+                        + nodeId + " --at " + leaderAddress)
+                .toList();
+    }
+
     private void add(final int nodeId, final String address, final long clusterId) {
         final Node silent = new Node(0, address, null);
         if (nodes.contains(silent)) {
@@ -101,6 +151,10 @@ final class ClusterSurvey {
         try (StatusProbe probe = StatusProbe.of(address, clusterId)) {
             final StatusReport report = probe.ask(timeout);
             nodes.add(new Node(report.nodeId(), address, report));
+            if (report.role() == NodeRole.LEADER) {
+                leaderAddress = address;
+                withoutAddress = probe.membersWithoutAddress();
+            }
             if (expectedId == 0 && (newest == null || report.appliedIndex() > newest.appliedIndex())) {
                 newest = report;
                 otherMembers = probe.otherMembers();

@@ -3,7 +3,6 @@ package io.balsa.kv.tools;
 import io.balsa.client.ClientException;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
-import io.balsa.disk.PathText;
 import io.balsa.network.FreePorts;
 import io.balsa.network.OwnHost;
 import io.balsa.node.Member;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -42,8 +40,6 @@ final class JoinCommand implements Callable<Integer> {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
     /** Settings that a file of another member may contain, and that are not valid for the new node. */
     private static final List<String> OTHERS_KEYS = List.of("node.id", "members", "first.members", "data.dir");
-
-    private static final Pattern LOOPBACK = Pattern.compile("(?i)(localhost|127(\\.\\d+){3}|\\[?::1]?):\\d+");
 
     private final Supplier<Path> folder;
     private final UserOption user;
@@ -96,17 +92,18 @@ final class JoinCommand implements Callable<Integer> {
     public Integer call() {
         CommandLines.checkAtLeast("--node-id", nodeId == 0 ? null : nodeId, 1);
         final boolean isNew;
-        final ClusterProcesses cluster;
+        final JoinedNode node;
+        final Member self;
         final ClusterLock lock = ClusterLock.take(folder.get());
         try (lock) {
             final Optional<JoinedNode> joined = JoinedNode.find(folder.get());
             isNew = joined.isEmpty();
             joined.ifPresent(this::requireSameSettings);
-            cluster = start(joined.orElseGet(this::create));
+            node = joined.orElseGet(this::create);
+            self = start(node);
         }
-        final Member self = cluster.nodes().get(0).member();
         final ClusterMembers members =
-                new ClusterMembers(seeds + "," + self.clientAddress(), cluster.clusterId(), user, out);
+                new ClusterMembers(seeds + "," + self.clientAddress(), node.clusterId(), user, out);
         if (isNew) {
             members.promote(self.nodeId(), self.clientAddress());
         } else {
@@ -137,17 +134,15 @@ final class JoinCommand implements Callable<Integer> {
         }
     }
 
-    private ClusterProcesses start(final JoinedNode joined) {
-        if (!ClusterProgram.findCluster(folder.get()).node(joined.nodeId()).isRunning()) {
-            joined.takeOverSettings();
-        }
-        final ClusterProcesses cluster = ClusterProgram.findCluster(folder.get());
-        final NodeProcess node = cluster.node(joined.nodeId());
-        cluster.start();
-        cluster.awaitAnswer(node, startTimeout);
+    /** Starts the node unless it is running, and returns its addresses. */
+    private Member start(final JoinedNode joined) {
+        new NodesElsewhere(joined).checkNoOriginal();
+        final NodeProcess node =
+                joined.node().isRunning() ? joined.node() : joined.restart(joined.nodeId(), startTimeout);
+        joined.awaitAnswer(node, startTimeout);
         out.println("node " + joined.nodeId() + " is running: clients="
                 + node.member().clientAddress() + ", pid=" + node.pid() + ", settings=" + joined.settingsFile());
-        return cluster;
+        return node.member();
     }
 
     /** Checks as much as possible before the cluster is changed. Otherwise, it would keep a learner that never runs. */
@@ -217,12 +212,11 @@ final class JoinCommand implements Callable<Integer> {
         return settings;
     }
 
-    /** Keeps an archive folder that is not a plain path, such as {@code ~/balsa}, so that the check of the settings rejects it. */
+    /** Keeps an empty text, so that the check of the settings names it. */
     static String absolute(final String key, final String text) {
-        final Path path = PathText.parse(text);
-        final boolean isRejected =
-                key.equals("archive.dir") && !NodeConfig.settingOf(path).equals(path.toString());
-        return text.isEmpty() || isRejected ? text : NodeConfig.settingOf(path.toAbsolutePath());
+        return text.isBlank()
+                ? text
+                : NodeConfig.settingOf(NodeConfig.pathOf(key, text).toAbsolutePath());
     }
 
     private Seed askSeeds(final long clusterId) {
@@ -278,7 +272,7 @@ final class JoinCommand implements Callable<Integer> {
         trial.setProperty("advertise", address);
         trial.setProperty("node.id", Integer.toString(nodeId == 0 ? 1 : nodeId));
         trial.setProperty("first.members", "1");
-        final Path nodeFolder = ClusterProcesses.nodeFolder(folder.get(), nodeId);
+        final Path nodeFolder = ClusterFolder.nodeFolder(folder.get(), nodeId);
         trial.setProperty("data.dir", NodeConfig.settingOf(NodeProcess.dataDirectory(nodeFolder)));
         return ServerProgram.configOf(trial);
     }
@@ -293,8 +287,8 @@ final class JoinCommand implements Callable<Integer> {
             throw new IllegalArgumentException("a member has this address: advertise=" + node.address()
                     + "; name the address of this machine, or remove that member first");
         }
-        final Predicate<String> isLoopback = LOOPBACK.asMatchPredicate();
-        if (isLoopback.test(node.clientAddress()) && !members.stream().allMatch(isLoopback)) {
+        if (OwnHost.isLoopbackEverywhere(node.clientAddress())
+                && !members.stream().allMatch(OwnHost::isLoopbackEverywhere)) {
             throw new IllegalArgumentException(
                     "other machines cannot connect to this address: advertise=" + node.address() + ", members="
                             + members + "; name an address in their network, or omit --advertise");

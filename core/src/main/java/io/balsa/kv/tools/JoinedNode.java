@@ -5,6 +5,7 @@ import io.balsa.node.NodeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -20,15 +21,24 @@ import java.util.stream.Collectors;
  *
  * <p>The settings of the node are the only description of the cluster here, so the operator can change all of them. Commands use
  * those of the last start, so they can still stop a node whose settings have changed or contain a mistake.
- *
- * @param folder absolute path
  */
-record JoinedNode(Path folder, int nodeId) {
+final class JoinedNode extends ClusterFolder {
     private static final String FILE = "joined.properties";
-    private static final String NODE_ID = "node.id";
     private static final String ADVICE = """
         # The cluster command writes this file at each start. It keeps your settings, but not your comments.
         """;
+
+    /** The settings of the last start. */
+    private final NodeConfig config;
+
+    private JoinedNode(final Path folder, final NodeConfig config) {
+        super(
+                folder,
+                config.clusterId(),
+                List.of(new NodeProcess(config.self(), 0, nodeFolder(folder, config.nodeId()))));
+        this.config = config;
+        ClusterTls.useForJoined(config.tls());
+    }
 
     /**
      * Returns the node in a folder; empty if the folder has no node that has joined.
@@ -41,9 +51,8 @@ record JoinedNode(Path folder, int nodeId) {
             return Optional.empty();
         }
         try {
-            return Optional.of(new JoinedNode(
-                    folder, Integer.parseInt(PropertyFiles.load(file).getProperty(NODE_ID, ""))));
-        } catch (final IOException | NumberFormatException e) {
+            return Optional.of(new JoinedNode(folder, ServerProgram.configOf(PropertyFiles.load(file))));
+        } catch (final IOException | IllegalArgumentException e) {
             throw new ClusterException("the node's description cannot be read: file=" + file + ", cause=" + e, e);
         }
     }
@@ -51,46 +60,84 @@ record JoinedNode(Path folder, int nodeId) {
     /** Writes the files of a new node. The settings contain everything except the data directory. */
     static JoinedNode create(final Path folder, final Properties settings, final List<String> jvmArguments)
             throws IOException {
-        final JoinedNode node = new JoinedNode(folder, Integer.parseInt(settings.getProperty(NODE_ID)));
-        NodeProcess.configure(node.nodeFolder(), ADVICE, settings, jvmArguments);
-        node.takeOverSettings();
-        return node;
+        final int nodeId = Integer.parseInt(settings.getProperty("node.id"));
+        NodeProcess.configure(nodeFolder(folder, nodeId), ADVICE, settings, jvmArguments);
+        return takeOverSettings(folder, nodeId);
+    }
+
+    int nodeId() {
+        return config.nodeId();
+    }
+
+    NodeProcess node() {
+        return node(nodeId());
     }
 
     Path settingsFile() {
-        return NodeProcess.settingsFile(nodeFolder());
+        return NodeProcess.settingsFile(nodeFolder(folder(), nodeId()));
     }
 
-    /** Returns the settings of the last start. */
-    NodeConfig config() {
-        return ServerProgram.configOf(ServerProgram.read(folder.resolve(FILE)));
+    /** @throws ClusterException when the node is running */
+    void checkStopped() {
+        if (node().isRunning()) {
+            throw new ClusterException("the node is already running: node=" + nodeId() + ", pid=" + node().pid());
+        }
     }
 
-    /** Returns the client addresses of the nodes in the settings. */
-    String clientAddresses() {
-        return config().members().stream().map(Member::clientAddress).collect(Collectors.joining(","));
+    /** A running node knows the current members. Those in its settings may have moved or left. */
+    @Override
+    public String clientAddresses() {
+        return node().isRunning()
+                ? config.self().clientAddress()
+                : config.members().stream().map(Member::clientAddress).collect(Collectors.joining(","));
+    }
+
+    @Override
+    void checkReachable() {
+        // The other members may be running.
+    }
+
+    @Override
+    ClusterProcesses whole() {
+        throw new ClusterException("this folder contains only one node of a cluster: dir=" + folder()
+                + "; change its settings in " + settingsFile() + ", and add nodes with: cluster join");
+    }
+
+    @Override
+    NodeProcess restart(final int nodeId, final Duration timeout) {
+        final NodeProcess before = node(nodeId);
+        // Before the node is stopped, because it could not start again with invalid settings.
+        final JoinedNode after = takeOverSettings(folder(), nodeId);
+        stop(List.of(before));
+        after.node().start();
+        after.awaitAnswer(after.node(), timeout);
+        return after.node();
+    }
+
+    @Override
+    void onRemoved(final int nodeId) {
+        // The description stays, so that join can add the node again.
     }
 
     /**
      * Checks the settings for the next start. Updates the path of the data directory, because the folder may have been moved.
      *
+     * @return the node with these settings, which may have changed its address
      * @throws IllegalArgumentException when a setting is invalid
      */
-    void takeOverSettings() {
-        final Properties settings = ServerProgram.read(settingsFile());
-        settings.setProperty(NODE_ID, Integer.toString(nodeId));
-        settings.setProperty("data.dir", NodeConfig.settingOf(NodeProcess.dataDirectory(nodeFolder())));
-        ServerProgram.configOf(settings);
+    private static JoinedNode takeOverSettings(final Path folder, final int nodeId) {
+        final Path nodeFolder = nodeFolder(folder, nodeId);
+        final Properties settings = ServerProgram.read(NodeProcess.settingsFile(nodeFolder));
+        settings.setProperty("node.id", Integer.toString(nodeId));
+        settings.setProperty("data.dir", NodeConfig.settingOf(NodeProcess.dataDirectory(nodeFolder)));
+        final NodeConfig config = ServerProgram.configOf(settings);
         try {
-            PropertyFiles.store(settingsFile(), ADVICE, settings);
+            PropertyFiles.store(NodeProcess.settingsFile(nodeFolder), ADVICE, settings);
             PropertyFiles.store(
                     folder.resolve(FILE), "# Do not edit; the settings are in node-" + nodeId + "/.\n", settings);
         } catch (final IOException e) {
             throw new ClusterException("the settings cannot be written: folder=" + folder + ", cause=" + e, e);
         }
-    }
-
-    private Path nodeFolder() {
-        return ClusterProcesses.nodeFolder(folder, nodeId);
+        return new JoinedNode(folder, config);
     }
 }

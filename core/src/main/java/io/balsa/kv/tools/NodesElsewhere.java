@@ -21,9 +21,9 @@ final class NodesElsewhere {
             "is running, but its process is not visible from here: it belongs to another user, container or machine;"
                     + " stop it there";
 
-    private final ClusterProcesses cluster;
+    private final ClusterFolder cluster;
 
-    NodesElsewhere(final ClusterProcesses cluster) {
+    NodesElsewhere(final ClusterFolder cluster) {
         this.cluster = cluster;
     }
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -41,17 +40,29 @@ final class StatusTable {
     private static final List<String> DISPENSABLE =
             List.of("pid", "mapped", "off-heap", "origin", "sync", "log", "leader", "uptime");
     private static final String NONE = "-";
+    /** In place of a pid: this machine cannot tell whether the process is running. */
+    private static final long ELSEWHERE = -1;
 
     private final List<Row> rows = new ArrayList<>();
 
     private record Row(
             int nodeId, String address, long pid, @Nullable StatusReport report) {}
 
+    /** Returns the table of all nodes that were asked. */
+    static StatusTable of(final ClusterSurvey survey) {
+        final StatusTable table = new StatusTable();
+        for (final ClusterSurvey.Node node : survey.nodes()) {
+            final NodeProcess process = node.process();
+            table.add(node.nodeId(), node.address(), process == null ? ELSEWHERE : process.pid(), node.report());
+        }
+        return table;
+    }
+
     /**
      * Adds a node.
      *
      * @param nodeId 0 if unknown
-     * @param pid 0 if no process is known to run
+     * @param pid 0 if no process is running, or {@link #ELSEWHERE}
      * @param report null if the node does not answer
      */
     void add(final int nodeId, final String address, final long pid, final @Nullable StatusReport report) {
@@ -73,14 +84,6 @@ final class StatusTable {
         lines.addAll(versions());
         lines.addAll(differences());
         return lines;
-    }
-
-    /** Returns the client address of the leader, if it answers. */
-    Optional<String> leaderAddress() {
-        return rows.stream()
-                .filter(row -> row.report != null && row.report.role() == NodeRole.LEADER)
-                .map(Row::address)
-                .findFirst();
     }
 
     /** Returns the zones of the nodes that answer, if any has one or commits need them. */
@@ -217,9 +220,8 @@ final class StatusTable {
         final StatusReport report = row.report;
         final String id = row.nodeId == 0 ? NONE : Integer.toString(row.nodeId);
         if (report == null) {
-            // A process on another machine may be running.
             final String role = row.pid == 0 && row.nodeId != 0 ? "down" : "no answer";
-            final String pid = row.pid == 0 ? NONE : Long.toString(row.pid);
+            final String pid = row.pid <= 0 ? NONE : Long.toString(row.pid);
             return List.of(
                     id, role, NONE, NONE, NONE, NONE, NONE, NONE, NONE, NONE, NONE, NONE, pid, NONE, row.address);
         }

@@ -26,7 +26,7 @@ final class TopCommand implements Callable<Integer> {
     /** A new connection needs several round trips. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-    private final Supplier<ClusterProcesses> localCluster;
+    private final Supplier<ClusterFolder> localCluster;
     private final PrintStream out;
 
     @Option(names = "--at", paramLabel = "ADDRESSES", description = ClusterProgram.ADDRESSES)
@@ -43,7 +43,7 @@ final class TopCommand implements Callable<Integer> {
     private @Nullable Integer count;
 
     /** @param localCluster finds the cluster on this machine */
-    TopCommand(final Supplier<ClusterProcesses> localCluster, final PrintStream out) {
+    TopCommand(final Supplier<ClusterFolder> localCluster, final PrintStream out) {
         this.localCluster = localCluster;
         this.out = out;
     }
@@ -76,20 +76,14 @@ final class TopCommand implements Callable<Integer> {
 
     private List<WatchedNode> nodes() {
         if (addresses != null) {
-            return nodesAt(addresses, 0);
+            return nodes(ClusterSurvey.of(List.of(addresses.split(",", -1)), 0, PROBE_TIMEOUT), 0);
         }
-        final ClusterProcesses cluster = localCluster.get();
-        if (cluster.isJoined()) {
-            return nodesAt(cluster.clientAddresses(), cluster.clusterId());
-        }
-        return cluster.nodes().stream()
-                .map(NodeProcess::member)
-                .map(member -> new WatchedNode(member.nodeId(), member.clientAddress(), cluster.clusterId()))
-                .toList();
+        final ClusterFolder cluster = localCluster.get();
+        return nodes(ClusterSurvey.of(cluster), cluster.clusterId());
     }
 
-    private static List<WatchedNode> nodesAt(final String given, final long clusterId) {
-        return ClusterSurvey.of(List.of(given.split(",", -1)), clusterId, PROBE_TIMEOUT).nodes().stream()
+    private static List<WatchedNode> nodes(final ClusterSurvey survey, final long clusterId) {
+        return survey.nodes().stream()
                 .map(node -> new WatchedNode(node.nodeId(), node.address(), clusterId))
                 .toList();
     }

@@ -4,7 +4,7 @@
  * <pre>
  *   ServerProgram      runs a node: settings, RaftNode, KvStateMachine, gateways
  *   ClusterProgram     scripts/cluster
- *     ClusterProcesses the processes of a local cluster: start, wait for a leader, kill, restart, stop
+ *     ClusterFolder    the processes in a folder: ClusterProcesses for a whole cluster, JoinedNode for one node
  *     ProcessMark      distinguishes a process from a later one with the same id
  *     ClusterMembers   adds and removes members of any running cluster, and moves its leader
  *     ClusterGrowth    adds a process to a local cluster

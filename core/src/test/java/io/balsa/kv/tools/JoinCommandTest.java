@@ -55,6 +55,11 @@ class JoinCommandTest {
     }
 
     @Test
+    void shouldNotTakeQuotesForAPartOfAFileName() {
+        assertThat(JoinCommand.absolute("tls.key", "\"/etc/balsa/node.key\" ")).isEqualTo("/etc/balsa/node.key");
+    }
+
+    @Test
     void shouldNotTakeTheZoneOfAnotherMember(@TempDir final Path folder) throws IOException {
         final String config = "--config=" + Files.writeString(folder.resolve("other"), "zone=1\ntick.ms=20\n");
 
@@ -68,7 +73,7 @@ class JoinCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"localhost", "127.0.1.1", "[::1]"})
+    @ValueSource(strings = {"localhost", "127.0.1.1", "[::1]", "[0:0:0:0:0:0:0:1]"})
     void shouldRejectALoopbackAddressWhenAMemberIsElsewhere(final String host) {
         final Member node = new Member(4, host, 7400, 7401);
 
@@ -100,7 +105,7 @@ class JoinCommandTest {
             assertThat(exitCode).isEqualTo(1);
             assertThat(nodes.node(1).status().membership().contains(2)).isFalse();
         } finally {
-            ClusterProcesses.find(folder.resolve("new")).ifPresent(ClusterProcesses::close);
+            ClusterFolder.in(folder.resolve("new")).ifPresent(ClusterFolder::close);
         }
     }
 

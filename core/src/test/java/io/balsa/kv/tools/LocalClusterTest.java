@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientConfig;
-import io.balsa.client.NoLeaderException;
+import io.balsa.client.ConnectionRefusedException;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvServer;
 import io.balsa.kv.KvWrite;
@@ -110,9 +110,8 @@ class LocalClusterTest {
         final ClientConfig plain = ClientConfig.builder()
                 .members(ClusterProcesses.find(folder).orElseThrow().clientAddresses())
                 .tls(TlsConfig.OFF)
-                .requestTimeout(Duration.ofMillis(500))
                 .build();
-        assertThatThrownBy(() -> KvClient.connect(plain).close()).isInstanceOf(NoLeaderException.class);
+        assertThatThrownBy(() -> KvClient.connect(plain).close()).isInstanceOf(ConnectionRefusedException.class);
     }
 
     @Test
@@ -124,7 +123,7 @@ class LocalClusterTest {
                 .contains("node 2 is a learner", "node 2 votes: voters=(1 2)")
                 .doesNotContain("node 1 started");
         assertThat(printed("lead 1")).contains("node 1 leads");
-        assertThat(printed("remove 1")).contains("node 1 is not a member any more: voters=(2)", "node 1 stopped");
+        assertThat(printed("remove 1")).contains("node 1 is not a member now: voters=(2)", "node 1 stopped");
         assertThat(cluster("remove 2")).isEqualTo(1);
         assertThat(errors.toString()).contains("reason=NO_VOTERS");
 
@@ -176,7 +175,11 @@ class LocalClusterTest {
             assertThat(printed("lead 2 --at " + seed)).contains("node 2 leads");
             assertThat(printed("status --at " + seed))
                     .contains("127.0.0.1:" + newClientPort)
-                    .doesNotContain("down");
+                    .doesNotContain("no answer");
+            assertThat(printed("status")).as("in the first folder").contains("127.0.0.1:" + newClientPort);
+            assertThat(printed("lead 2")).contains("node 2 leads");
+            assertThat(cluster("lead 9")).isEqualTo(2);
+            assertThat(errors.toString()).contains("no such node: node=9; use one of 1,2");
             assertThat(printed("add")).as("the first folder has no node 2").contains("node 3 votes: voters=(1 2 3)");
             assertThat(printed("remove 1" + there)).contains("voters=(2 3)").doesNotContain("stopped");
             assertThat(printed("get city" + there)).isEqualTo("Lisbon" + System.lineSeparator());
@@ -184,9 +187,15 @@ class LocalClusterTest {
             assertThat(errors.toString()).contains("this folder contains only one node");
             Files.writeString(settings, "segmnt.bytes=1m\n", StandardOpenOption.APPEND);
             assertThat(printed("stop" + there)).contains("node 2 stopped");
+            assertThat(printed("status" + there)).containsPattern("2 +down");
+            assertThat(printed("status"))
+                    .as("another folder cannot tell whether the process runs")
+                    .containsPattern("2 +no answer");
+            assertThat(cluster("start --etcd" + there)).isEqualTo(1);
+            assertThat(other.resolve("etcd.properties")).doesNotExist();
             assertThat(cluster("start" + there)).isEqualTo(2);
         } finally {
-            ClusterProcesses.find(other).ifPresent(ClusterProcesses::close);
+            ClusterFolder.in(other).ifPresent(ClusterFolder::close);
         }
     }
 

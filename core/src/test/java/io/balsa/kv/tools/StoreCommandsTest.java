@@ -225,7 +225,7 @@ class StoreCommandsTest {
             assertThat(run("lead", "8"))
                     .startsWith("1 cluster lead: leadership transfer to node 8 refused")
                     .endsWith("; choose one of the voters\n");
-            assertThat(run("remove", "8")).isEqualTo("0 node 8 is not a member any more, or never was: voters=(1)\n");
+            assertThat(run("remove", "8")).isEqualTo("0 node 8 is not a member now: voters=(1)\n");
             assertThat(run("remove", "1")).startsWith("1 ").endsWith("; add another voter first\n");
         }
     }
