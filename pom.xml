@@ -376,7 +376,7 @@
             <!-- Checkstyle checks the comments. The generated codecs have none. -->
             <doclint>none</doclint>
             <failOnWarnings>true</failOnWarnings>
-            <!-- The jars have a module name, but no descriptor. -->
+            <!-- The sources are on the class path, also those of balsa-core. -->
             <legacyMode>true</legacyMode>
             <notimestamp>true</notimestamp>
           </configuration>

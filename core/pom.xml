@@ -168,13 +168,42 @@
         </executions>
       </plugin>
 
+      <!--
+        The module descriptor is compiled apart, into META-INF/versions. So the tests, the simulator and the editors of contributors work on the
+        class path. ModuleTest checks that the descriptor fits the code.
+      -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <useModulePath>false</useModulePath>
+            </configuration>
+          </execution>
+          <execution>
+            <id>module-descriptor</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.basedir}/src/main/module</compileSourceRoot>
+              </compileSourceRoots>
+              <multiReleaseOutput>true</multiReleaseOutput>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
             <manifestEntries>
-              <Automatic-Module-Name>io.balsa.core</Automatic-Module-Name>
+              <Multi-Release>true</Multi-Release>
               <Implementation-Version>${project.version}</Implementation-Version>
             </manifestEntries>
           </archive>

@@ -1,0 +1,46 @@
+/**
+ * Balsa, a Raft library. Packages that are not exported are internal, and may change in any release.
+ *
+ * <p>The JVM needs the flag {@code --add-opens java.base/jdk.internal.misc=org.agrona}.
+ */
+// Agrona has no descriptor, but a module name in its manifest.
+@SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
+module io.balsa.core {
+    requires transitive org.agrona;
+    requires java.management;
+    requires jdk.management;
+    requires static org.jspecify;
+    requires static jdk.jfr;
+
+    // Only the command line uses these, so an application does not need them.
+    requires static info.picocli;
+    requires static com.fasterxml.jackson.databind;
+    opens io.balsa.kv.tools to info.picocli;
+
+    // A service, its nodes and its clients
+    exports io.balsa.statemachine;
+    exports io.balsa.typed;
+    exports io.balsa.snapshot;
+    exports io.balsa.node;
+    exports io.balsa.client;
+    exports io.balsa.tls;
+    exports io.balsa.monitoring;
+    exports io.balsa.backup;
+    exports io.balsa.archive;
+
+    // The key-value store
+    exports io.balsa.kv;
+    exports io.balsa.kv.store;
+    uses io.balsa.kv.KvGateway;
+
+    // The algorithm alone
+    exports io.balsa.consensus;
+    exports io.balsa.consensus.membership;
+    exports io.balsa.consensus.progress;
+
+    // Types in the settings and the status of a node, and in its Environment
+    exports io.balsa.disk;
+    exports io.balsa.log;
+    exports io.balsa.network;
+    exports io.balsa.codec.sbe.client;
+}

@@ -1,0 +1,160 @@
+package io.balsa;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.balsa.node.RaftNode;
+import io.balsa.testing.Ports;
+import java.io.File;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Uses the library on the module path. All other tests use the class path, and so cannot find a mistake in the descriptor. */
+class ModuleTest {
+    private static final String NAME = "io.balsa.core";
+    private static final String CLASSES = pathOf(RaftNode.class);
+
+    @TempDir
+    private static Path folder;
+
+    /** Tests run before the build creates the jar. */
+    @BeforeAll
+    static void createJar() {
+        final String descriptor = folder.resolve("descriptor").toString();
+        final String libraries = pathOf(
+                DirectBuffer.class,
+                Nullable.class,
+                CommandLine.class,
+                ObjectMapper.class,
+                JsonFactory.class,
+                JsonProperty.class);
+        tool(
+                "javac",
+                "-p",
+                libraries,
+                "--patch-module",
+                NAME + "=" + CLASSES,
+                "-d",
+                descriptor,
+                "src/main/module/module-info.java");
+        tool("jar", "-c0f", jar().toString(), "-C", descriptor, "module-info.class", "-C", CLASSES, "io");
+    }
+
+    @Test
+    void shouldRunTheExampleOfTheReadmeWithNoLibraryButAgrona() throws Exception {
+        final Path descriptor =
+                Files.writeString(folder.resolve("module-info.java"), "module counter { requires io.balsa.core; }");
+        final Path main = Files.writeString(folder.resolve("Main.java"), """
+                package io.balsa.example;
+
+                public class Main {
+                    public static void main(String[] ports) {
+                        var self = new io.balsa.node.Member(1, "127.0.0.1", Integer.parseInt(ports[0]), Integer.parseInt(ports[1]));
+                        System.out.println("sum=" + ReplicatedCounter.add(self, java.nio.file.Path.of("data"), 5));
+                    }
+                }
+                """);
+        final String classes = folder.resolve("counter").toString();
+        final String modules = jar() + File.pathSeparator + pathOf(DirectBuffer.class);
+        tool(
+                "javac",
+                "-p",
+                modules,
+                "-d",
+                classes,
+                descriptor.toString(),
+                main.toString(),
+                "src/test/java/io/balsa/example/ReplicatedCounter.java");
+
+        final String said = java(
+                "-p",
+                classes + File.pathSeparator + modules,
+                "-m",
+                "counter/io.balsa.example.Main",
+                Integer.toString(Ports.free()),
+                Integer.toString(Ports.free()));
+
+        assertThat(said).contains("sum=5");
+    }
+
+    @Test
+    void shouldRunTheCommandLineWhenPicocliIsAdded() throws Exception {
+        final String modules = jar() + File.pathSeparator + pathOf(DirectBuffer.class, CommandLine.class);
+
+        final String said =
+                java("-p", modules, "--add-modules", "info.picocli", "-m", NAME + "/io.balsa.kv.KvServer", "--help");
+
+        assertThat(said).contains("--node-id");
+    }
+
+    @Test
+    void shouldRequireEachModuleOfTheJdkThatItUses() {
+        final ModuleDescriptor module =
+                ModuleFinder.of(jar()).find(NAME).orElseThrow().descriptor();
+
+        final String used = tool(
+                "jdeps",
+                "--list-deps",
+                "--ignore-missing-deps",
+                Path.of(CLASSES, "io").toString());
+
+        assertThat(module.requires().stream().map(ModuleDescriptor.Requires::name))
+                .containsAll(used.lines().map(String::strip).toList());
+    }
+
+    private static Path jar() {
+        return folder.resolve("balsa-core.jar");
+    }
+
+    /** Returns the jars or folders that contain the classes. */
+    private static String pathOf(final Class<?>... types) {
+        return Stream.of(types)
+                .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                .map(location -> Path.of(URI.create(location.toString())).toString())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Runs a tool of the JDK in this process, and returns its output. */
+    private static String tool(final String name, final String... arguments) {
+        final StringWriter said = new StringWriter();
+        final PrintWriter out = new PrintWriter(said);
+        final int exitCode = ToolProvider.findFirst(name).orElseThrow().run(out, out, arguments);
+        assertThat(exitCode).as(said.toString()).isZero();
+        return said.toString();
+    }
+
+    /** Runs a JVM with the flag that the README names for modules, and returns its output. */
+    private static String java(final String... arguments) throws Exception {
+        final List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "--add-opens=java.base/jdk.internal.misc=org.agrona"));
+        command.addAll(List.of(arguments));
+        final Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        final String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(said).isZero();
+        return said;
+    }
+}
