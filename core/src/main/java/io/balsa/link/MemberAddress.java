@@ -20,6 +20,10 @@ public record MemberAddress(String host, int port) {
     /** Matches the form of a node's settings, which has two ports. */
     private static final Pattern WITH_TWO_PORTS = Pattern.compile("([^:]+|\\[.*]):\\d+:\\d+");
 
+    /** Matches a mistyped address, such as 10.0.0.300. Java would ask a name server for it. */
+    private static final Pattern WITH_TOO_HIGH_A_NUMBER =
+            Pattern.compile("(?=(\\d+\\.){3}\\d+:)(\\d+\\.)*(25[6-9]|2[6-9]\\d|[3-9]\\d\\d|\\d{4,})[.:].*");
+
     /**
      * Matches everything that Java accepts as an address without a lookup: four numbers up to 255, and texts with a colon that start like
      * an IPv6 address. For example, 10.0.0.256 is a host name.
@@ -45,6 +49,10 @@ public record MemberAddress(String host, int port) {
         if (WITH_TWO_PORTS.matcher(trimmed).matches()) {
             throw new IllegalArgumentException("not an address: \"" + text
                     + "\"; write only the host and the client port, which is the second one");
+        }
+        if (WITH_TOO_HIGH_A_NUMBER.matcher(trimmed).matches()) {
+            throw new IllegalArgumentException(
+                    "not an address: \"" + text + "\"; write host:port, with numbers up to 255 in the host");
         }
         try {
             final int port = Integer.parseInt(trimmed.substring(colon + 1));

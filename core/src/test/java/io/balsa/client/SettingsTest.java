@@ -15,7 +15,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests each limit of the client's settings, just inside and just outside. */
 class SettingsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"", "host", ":1", "host:", "host:x", "host:0", "host:65536", "host:-1", "a:1,,b:2"})
+    @ValueSource(
+            strings = {
+                "",
+                "host",
+                ":1",
+                "host:",
+                "host:x",
+                "host:0",
+                "host:65536",
+                "host:-1",
+                "a:1,,b:2",
+                "10.0.0.256:1",
+                "300.0.0.1:1",
+                "10.0.1000.1:1"
+            })
     void shouldRejectMembersWhenOneIsNoAddress(final String members) {
         assertThatThrownBy(() -> ClientConfig.of(members))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -24,7 +38,8 @@ class SettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"host:1", "host:65535", "[::1]:9001", "10.0.0.1:80"})
+    @ValueSource(
+            strings = {"host:1", "host:65535", "[::1]:9001", "10.0.0.1:80", "255.0.0.255:300", "300.1.2.3.example:1"})
     void shouldAcceptMembersThatAreAddresses(final String members) {
         assertThat(ClientConfig.of(members).members()).hasToString("[" + members + "]");
     }

@@ -132,6 +132,8 @@ class MemberLookupTest {
         "1.example:1, false"
     })
     void shouldDistinguishNumericAddressesFromNames(final String address, final boolean isNumeric) {
-        assertThat(MemberAddress.parse(address).isNumeric()).isEqualTo(isNumeric);
+        final String host = address.substring(0, address.lastIndexOf(':'));
+
+        assertThat(new MemberAddress(host, 1).isNumeric()).isEqualTo(isNumeric);
     }
 }

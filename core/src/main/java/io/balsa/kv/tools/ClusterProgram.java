@@ -270,8 +270,8 @@ public final class ClusterProgram {
     static ClusterFolder findCluster(final @Nullable Path folder) {
         final Path place = folder(folder);
         final ClusterFolder cluster = ClusterFolder.in(place)
-                .orElseThrow(() ->
-                        new ClusterException("no cluster here: dir=" + place + "; start one with: cluster start"));
+                .orElseThrow(() -> new ClusterException("no cluster here: dir=" + place
+                        + "; start one with: cluster start, or name a running one with --dir or --at"));
         new NodesElsewhere(cluster).checkNoOriginal();
         return cluster;
     }

@@ -62,7 +62,7 @@ final class ClusterSurvey {
      */
     static ClusterSurvey of(final List<String> addresses, final long clusterId, final Duration timeout) {
         final ClusterSurvey survey = new ClusterSurvey(timeout);
-        addresses.stream().distinct().forEach(address -> survey.ask(0, address, clusterId));
+        addresses.stream().map(String::strip).distinct().forEach(address -> survey.ask(0, address, clusterId));
         final StatusReport newest = survey.newest;
         if (newest != null) {
             survey.otherMembers.forEach((nodeId, address) -> survey.add(nodeId, address, newest.clusterId()));

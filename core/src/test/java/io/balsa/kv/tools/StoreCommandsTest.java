@@ -231,6 +231,17 @@ class StoreCommandsTest {
     }
 
     @Test
+    void shouldShowANodeOnceWhenItsAddressFollowsABlank() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
+            addresses = nodes.clientAddresses();
+            Spin.until(() -> run("put", "city", "Lisbon").startsWith("0 OK"));
+            addresses += ", " + addresses;
+
+            assertThat(run("status")).containsOnlyOnce(nodes.clientAddresses());
+        }
+    }
+
+    @Test
     void shouldShowALearnerWithoutAnAddressUntilItIsRemoved() {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
             addresses = nodes.clientAddresses();
