@@ -9,11 +9,13 @@ import io.balsa.network.NetworkCounters;
 import io.balsa.network.PeerAddress;
 import io.balsa.network.PeerMessage;
 import io.balsa.tls.NodeCertificate;
+import io.balsa.tls.TlsRecord;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
@@ -324,6 +326,10 @@ final class PeerDialer implements Consumer<SelectionKey> {
     }
 
     private void failMalformed() {
+        if (TlsRecord.isRejection(answer.buffer().getInt(0, ByteOrder.BIG_ENDIAN))) {
+            fail("the peer requires TLS; check tls.mode of both nodes");
+            return;
+        }
         counters.increment(NetworkCounter.BAD_HANDSHAKES);
         fail("this address does not belong to a Balsa node; check the members list");
     }

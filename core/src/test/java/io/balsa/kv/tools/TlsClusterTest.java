@@ -150,6 +150,16 @@ class TlsClusterTest {
     }
 
     @Test
+    void shouldTellAPlainMemberThatItsPeerRequiresTls() {
+        restart(1, authority.node(TlsMode.REQUIRED, CLUSTER_ID, 1));
+        restart(2, TlsConfig.OFF);
+
+        Spin.until(() -> !log.linesWith("the peer requires TLS").isEmpty());
+
+        assertThat(log.linesWith("does not belong to a Balsa node")).isEmpty();
+    }
+
+    @Test
     void shouldCloseConnectionsWhoseHandshakeDoesNotEnd() throws IOException {
         restart(1, authority.node(TlsMode.REQUIRED, CLUSTER_ID, 1));
         final InetAddress loopback = InetAddress.getLoopbackAddress();
