@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.balsa.node.RaftNode;
 import io.balsa.testing.Ports;
 import java.io.File;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.module.ModuleDescriptor;
@@ -38,7 +39,9 @@ class ModuleTest {
 
     /** Tests run before the build creates the jar. */
     @BeforeAll
-    static void createJar() {
+    static void createJar() throws IOException {
+        // The path of the checkout may contain a colon, which would separate two paths.
+        final Path linked = Files.createSymbolicLink(folder.resolve("classes"), Path.of(CLASSES));
         final String descriptor = folder.resolve("descriptor").toString();
         final String libraries = pathOf(
                 DirectBuffer.class,
@@ -52,7 +55,7 @@ class ModuleTest {
                 "-p",
                 libraries,
                 "--patch-module",
-                NAME + "=" + CLASSES,
+                NAME + "=" + linked,
                 "-d",
                 descriptor,
                 "src/main/module/module-info.java");
