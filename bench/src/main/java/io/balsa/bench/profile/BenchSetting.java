@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import java.util.stream.Collectors;
 
 /** The keys of {@code bench.properties}, with their meanings, defaults and allowed values. */
 public enum BenchSetting {
@@ -161,9 +160,9 @@ public enum BenchSetting {
         return Arrays.stream(values()).filter(s -> s.key.equals(key)).findFirst();
     }
 
-    /** Returns all keys, separated by commas. */
-    public static String keys() {
-        return Arrays.stream(values()).map(BenchSetting::key).collect(Collectors.joining(", "));
+    /** Returns all keys. */
+    public static List<String> keys() {
+        return Arrays.stream(values()).map(BenchSetting::key).toList();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.balsa.bench.profile;
 
+import io.balsa.node.KeyHint;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ public final class BenchSettings {
     public static BenchSettings of(final Map<String, String> given) throws ProfileException {
         for (final String key : given.keySet()) {
             if (BenchSetting.of(key).isEmpty()) {
-                throw new ProfileException("unknown key: key=" + key + ", valid=" + BenchSetting.keys());
+                throw new ProfileException("unknown key: key=" + key + KeyHint.of(key, BenchSetting.keys()));
             }
         }
         final Map<String, String> values = new LinkedHashMap<>();

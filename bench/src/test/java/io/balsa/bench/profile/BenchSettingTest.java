@@ -33,6 +33,12 @@ class BenchSettingTest {
     }
 
     @Test
+    void shouldSuggestAKeyWhenOneIsMisspelled() {
+        assertThatThrownBy(() -> BenchSettings.of(Map.of("open.rate", "500")))
+                .hasMessage("unknown key: key=open.rate; did you mean open.rates?");
+    }
+
+    @Test
     void shouldSearchNoKneeWhenThereIsNoObjective() throws ProfileException {
         assertThat(BenchSettings.of(Map.of("knee.objective.ms", "")).number(BenchSetting.KNEE_OBJECTIVE_MS))
                 .isZero();

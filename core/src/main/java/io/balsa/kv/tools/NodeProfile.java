@@ -27,7 +27,8 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
     private static final List<String> DEFAULT_JVM_ARGUMENTS =
             List.of("-XX:+UseSerialGC", "-Xms64m", "-Xmx256m", "-XX:MaxDirectMemorySize=4g", "-Xshare:auto");
 
-    private static final Pattern ANOTHER_FLAG = Pattern.compile("\\s-[XD]");
+    /** Matches a second flag, a comment, a backslash that continues the line, and a value that is a word of its own. */
+    private static final Pattern MORE_THAN_A_FLAG = Pattern.compile("\\s(-[XD]|#\\s|\\\\$)|^--[\\w-]+\\s");
 
     /** Settings that differ between nodes or clusters, and so cannot be part of a profile. */
     static final List<String> OWN_KEYS = Stream.concat(
@@ -97,9 +98,10 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
     }
 
     private static void checkFlag(final Path file, final String line) {
-        if (!line.startsWith("-") || ANOTHER_FLAG.matcher(line).find()) {
+        if (!line.startsWith("-") || MORE_THAN_A_FLAG.matcher(line).find()) {
             throw new IllegalArgumentException(
-                    "not a JVM flag: file=" + file + ", line=" + line + "; write one flag per line");
+                    "not a JVM flag: file=" + file + ", line=" + line
+                            + "; write one flag per line, with = before the value of a --flag, and a comment on a line of its own");
         }
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Collectors;
 
 /**
  * Reads files that users write: settings of nodes and profiles, and JVM flags.
@@ -22,6 +23,7 @@ import java.util.Properties;
 public final class SettingsFile {
     private static final Logger LOGGER = System.getLogger("io.balsa.kv");
     private static final String BYTE_ORDER_MARK = "\uFEFF";
+    private static final char ZERO_WIDTH_SPACE = '\u200B';
     /** Character that a decoder returns for bytes that it cannot decode. */
     private static final char UNREADABLE = '\uFFFD';
 
@@ -34,8 +36,10 @@ public final class SettingsFile {
      */
     public static Properties read(final Path file) throws IOException {
         final Entries entries = new Entries(file);
+        // Properties skips only the spaces of ASCII, and would take others for a key.
+        final String text = text(file).lines().map(SettingsFile::stripLeading).collect(Collectors.joining("\n"));
         try {
-            entries.load(new StringReader(text(file)));
+            entries.load(new StringReader(text));
         } catch (final IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "not a properties file: file=" + file + ", reason=" + e.getMessage()
@@ -88,19 +92,23 @@ public final class SettingsFile {
 
     /** Strips all spaces, including those that {@link String#strip} keeps, such as the no-break space. */
     private static String strip(final String text) {
-        int from = 0;
         int until = text.length();
-        while (from < until && isBlank(text.charAt(from))) {
-            from++;
-        }
-        while (from < until && isBlank(text.charAt(until - 1))) {
+        while (until > 0 && isBlank(text.charAt(until - 1))) {
             until--;
         }
-        return text.substring(from, until);
+        return stripLeading(text.substring(0, until));
+    }
+
+    private static String stripLeading(final String text) {
+        int from = 0;
+        while (from < text.length() && isBlank(text.charAt(from))) {
+            from++;
+        }
+        return text.substring(from);
     }
 
     private static boolean isBlank(final char letter) {
-        return Character.isWhitespace(letter) || Character.isSpaceChar(letter);
+        return Character.isWhitespace(letter) || Character.isSpaceChar(letter) || letter == ZERO_WIDTH_SPACE;
     }
 
     /** Logs a warning when a key has two different values. */
@@ -116,7 +124,7 @@ public final class SettingsFile {
         @Override
         public synchronized Object put(final Object key, final Object value) {
             final Object before = super.put(key, value);
-            if (before != null && !before.equals(value)) {
+            if (before != null && !before.equals(value) && isReadable(key.toString())) {
                 LOGGER.log(
                         Level.WARNING,
                         "a key occurs twice, the last value is used: file=" + file + ", " + key + "=" + value

@@ -132,8 +132,12 @@ class NodeProfileTest {
         assertThatThrownBy(() -> NodeProfile.load(profiles, "fast")).hasMessageContaining("key=node.id");
 
         Files.writeString(folder.resolve("node.properties"), "");
-        Files.writeString(folder.resolve("jvm.args"), "-Xmx1g -Xms1g\n");
-        assertThatThrownBy(() -> NodeProfile.load(profiles, "fast")).hasMessageContaining("write one flag per line");
+        for (final String line : List.of(
+                "-Xmx1g -Xms1g", "-Dname=value # why", "-Xmx1g \\", "--add-opens java.base/java.nio=ALL-UNNAMED")) {
+            Files.writeString(folder.resolve("jvm.args"), line);
+            assertThatThrownBy(() -> NodeProfile.load(profiles, "fast"))
+                    .hasMessageContaining("line=" + line + "; write one flag per line");
+        }
 
         Files.writeString(folder.resolve("jvm.args"), "Xmx1g\n");
         assertThatThrownBy(() -> NodeProfile.load(profiles, "fast"))

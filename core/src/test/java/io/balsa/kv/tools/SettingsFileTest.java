@@ -46,6 +46,12 @@ class SettingsFileTest {
     }
 
     @Test
+    void shouldIgnoreTheInvisibleCharactersOfAWebPage() throws IOException {
+        assertThat(SettingsFile.read(file(TEXT.replace("\n", "\u200B\n\u00A0\n\u00A0# note\n\u00A0"), UTF_8)))
+                .isEqualTo(SETTINGS);
+    }
+
+    @Test
     void shouldAskForUtf8WhenAValueIsInAnotherEncoding() throws IOException {
         final Path umlaut = file("data.dir=/srv/müller\n", ISO_8859_1);
         assertThatThrownBy(() -> SettingsFile.read(umlaut))
@@ -54,6 +60,9 @@ class SettingsFileTest {
 
         final Path wide = file(TEXT, UTF_16LE);
         assertThatThrownBy(() -> SettingsFile.read(wide)).hasMessageContaining("not saved as UTF-8: file=" + wide);
+        final Path withComments = file("# one\n# two\n# three\n" + TEXT, UTF_16LE);
+        assertThatThrownBy(() -> SettingsFile.read(withComments)).hasMessageContaining("not saved as UTF-8");
+        assertThat(log.linesWith("occurs twice")).isEmpty();
     }
 
     @Test
