@@ -1,5 +1,6 @@
 package io.balsa.simulation;
 
+import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
@@ -52,6 +53,8 @@ final class BeyondRun {
     private @Nullable Throwable failure;
     /** The node whose power was cut before a received snapshot has replaced its log. */
     private @Nullable Machine interrupted;
+    /** The new node whose power was cut before its first snapshot has arrived. */
+    private @Nullable Machine leftEmpty;
 
     private long nowNs;
     private long acknowledged;
@@ -115,12 +118,18 @@ final class BeyondRun {
     /**
      * Replaces the disks of a majority with empty ones. The other nodes come back later, when there is a new log. In some cases, one of the
      * nodes gets an empty disk again.
+     * A leader that keeps its disk is only paused, so the old and the new log may each have a leader in the same term.
      */
     private void beginAnew() {
-        machines.forEach(Machine::stop);
         final List<Machine> emptied = new ArrayList<>(machines);
         while (2 * (emptied.size() - 1) > machines.size()) {
             emptied.remove(random.below(emptied.size()));
+        }
+        for (final Machine machine : machines) {
+            machine.isPaused = machine.isLeading() && !emptied.contains(machine);
+            if (!machine.isPaused) {
+                machine.stop();
+            }
         }
         emptied.forEach(Machine::empty);
         emptied.forEach(Machine::start);
@@ -179,7 +188,18 @@ final class BeyondRun {
                 meetOthers(interrupted);
                 interrupted = null;
             }
+            if (leftEmpty != null) {
+                meetEmptied(leftEmpty);
+                leftEmpty = null;
+            }
         }
+    }
+
+    /** A node that has only heard of a log starts again, after all others have lost their disks. */
+    private void meetEmptied(final Machine started) {
+        machines.forEach(Machine::stop);
+        machines.stream().filter(machine -> machine != started).forEach(Machine::empty);
+        machines.forEach(Machine::start);
     }
 
     /**
@@ -221,6 +241,9 @@ final class BeyondRun {
         private long origin;
         private long seenIndex;
         private long ledTerm;
+        /** Whether the process stands still until the next {@link #start}. */
+        private boolean isPaused;
+
         private @Nullable SteppedNode node;
         private @Nullable CompletableFuture<Membership> asked;
 
@@ -229,6 +252,7 @@ final class BeyondRun {
         }
 
         private void start() {
+            isPaused = false;
             if (node == null) {
                 seenIndex = 0;
                 ledTerm = 0;
@@ -279,7 +303,7 @@ final class BeyondRun {
 
         private void step(final int round) {
             final SteppedNode running = node;
-            if (running == null) {
+            if (running == null || isPaused) {
                 return;
             }
             int cycles = 1;
@@ -298,10 +322,17 @@ final class BeyondRun {
             }
             if (round % 4 == 0) {
                 running.doSnapshotWork();
-                if (running.raft().pendingSnapshotIndex() > 0) {
+                if (isAwaitingAll(running.raft()) && random.happens(CRASHES)) {
+                    end(Survival.FORCED_ONLY);
+                    leftEmpty = this;
+                } else if (running.raft().pendingSnapshotIndex() > 0) {
                     crashInTransfer(running.raft().baseIndex() == 0 && hasSnapshot());
                 }
             }
+        }
+
+        private boolean isAwaitingAll(final RaftStatus raft) {
+            return raft.pendingSnapshotIndex() > 0 && raft.lastIndex() == 0 && raft.mayVote() && !hasSnapshot();
         }
 
         private void crashInTransfer(final boolean isFirstReceived) {

@@ -1,6 +1,7 @@
 package io.balsa.simulation;
 
 import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
 import io.balsa.disk.Damage;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
@@ -13,6 +14,7 @@ import io.balsa.statemachine.StateHash;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,8 @@ final class LogRun {
     private static final int SIZES = 4;
     private static final int MOST_ROOM = 40_000;
     private static final int MOST_OPERATIONS = 30;
+    /** A log always has room for so many first entries of terms, which a node appends without asking. */
+    private static final int ELECTIONS = 128;
 
     private final SimRandom random;
     private LogModel model = new LogModel();
@@ -50,6 +54,9 @@ final class LogRun {
     private boolean isPageWorn;
     private boolean isMarkerLost;
     private boolean isMade;
+    /** Whether the current process has begun a cut. */
+    private boolean hasCut;
+
     private long changes;
 
     LogRun(final long seed) {
@@ -109,6 +116,23 @@ final class LogRun {
         }
         final Survival survival = Survival.values()[random.below(Survival.values().length)];
         disk = disk.afterPowerCut(survival, new Random(random.nextLong()));
+        if (hasCut && damaged == null) {
+            checkRoomForElections(config);
+        }
+        hasCut = false;
+    }
+
+    /** A cut may leave a full segment. Opens a copy of the log with another segment size, and appends to it on a full disk. */
+    private void checkRoomForElections(final LogConfig before) {
+        final SimDisk copy = disk.afterPowerCut(Survival.ALL, new Random(0));
+        final LogConfig config = new LogConfig(2 * before.segmentBytes(), before.bufferBytes());
+        try (DataDirectory directory = DataDirectory.open(copy, ROOT, SimSettings.CLUSTER_ID, 1, 1, config);
+                SegmentedLog log = directory.openLog()) {
+            copy.leaveRoom(0);
+            for (int i = 0; i < ELECTIONS; i++) {
+                log.append(log.lastIndex() + 1, log.lastTerm() + 1, EntryType.NO_OP, new UnsafeBuffer(0, 0), 0, 0);
+            }
+        }
     }
 
     /**
@@ -272,6 +296,7 @@ final class LogRun {
     private void cut(final SegmentedLog log) {
         final long least = Math.max(model.snapshot().index() + 1, model.lastIndex() - 40);
         if (least <= model.lastIndex()) {
+            hasCut = true;
             model.cut(log, random.between(least, model.lastIndex()));
             if (random.happens(0.2)) {
                 // Another program uses the space of the removed files.
