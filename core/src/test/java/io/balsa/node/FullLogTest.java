@@ -38,6 +38,22 @@ class FullLogTest {
         }
     }
 
+    /** The node gives up older snapshots before the new one is complete. It must do so again, and not wait for its next attempt. */
+    @Test
+    void shouldAcceptWritesSoonAfterASlowSnapshot() {
+        final int slowTicks = 1_000;
+        try (LocalCluster cluster = newCluster(2);
+                NumberClient client = new NumberClient(cluster.clientAddresses())) {
+            fill(cluster, client, SEGMENT_BYTES / 2);
+            for (int cycle = 0; cycle < slowTicks * CYCLES_PER_TICK; cycle++) {
+                cluster.doWorkWithout(1);
+                cluster.node(1).parts().consensusAgent().doWork();
+            }
+
+            assertThat(runUntilWritten(cluster, client)).isLessThan(slowTicks);
+        }
+    }
+
     /** The space is sufficient for a snapshot, but not for a segment. */
     @Test
     void shouldAcceptWritesAgainWhenTheFirstSnapshotHasFailed() {
@@ -180,14 +196,16 @@ class FullLogTest {
     /**
      * Tries one command in each tick. Each rejected command uses up a number, and the state is as long as its highest number. So faster attempts
      * would let a single accepted command make the state too long for this disk.
+     *
+     * @return number of rejected attempts
      */
-    private void runUntilWritten(final LocalCluster cluster, final NumberClient client) {
+    private int runUntilWritten(final LocalCluster cluster, final NumberClient client) {
         run(cluster, () -> client.step(0, 0) >= 0 && client.isIdle());
         for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
             final int number = client.endedCount();
             run(cluster, () -> client.step(number + 1, 1) >= 0 && client.endedCount() > number);
             if (client.isAcknowledged(number)) {
-                return;
+                return attempt;
             }
             for (int cycle = 0; cycle < CYCLES_PER_TICK; cycle++) {
                 cluster.doWork();

@@ -303,6 +303,10 @@ final class SnapshotKeeper {
             SnapshotEvents.taken(nodeId, file);
             compact();
             endClearing();
+            if (fullTicks >= REUSE_TICKS) {
+                // This snapshot was not complete when the node gave up the older ones.
+                older.giveUp();
+            }
         }
         planNext();
     }
