@@ -9,7 +9,7 @@ import io.balsa.statemachine.UnknownVersionException;
 
 /** Creates the exception of a node that stops because it could not apply an entry. */
 final class FailedEntry {
-    /** Why a node stops at an entry of a newer version, and what to do. */
+    /** Message for a node that stops at an entry of a newer version: the reason, and what to do. */
     private static final String TOO_OLD =
             "it would misread the commands that follow. Start it with the release that the other nodes run";
 

@@ -16,13 +16,14 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Reads an archive without changes, even while nodes write to it. It verifies every checksum, and that each entry follows a base.
+ * Reads an archive without changes, even while nodes write to it. It verifies every checksum. It also checks that each entry can be
+ * replayed from a snapshot or from the empty state.
  *
  * <p>Threading: one owner; blocks for the disk. Errors: damage is reported in the result. A {@link StorageException} means that a folder cannot
  * be listed, that a file has another format, or that the files belong to different logs.
  */
 public final class ArchiveCheck {
-    /** A running node may delete its oldest files while they are checked. */
+    /** Maximum number of attempts, because a running node may delete its oldest files during the check. */
     private static final int ATTEMPTS = 3;
 
     private static final ArchiveOwner NO_OWNER = new ArchiveOwner(0, 0, "");

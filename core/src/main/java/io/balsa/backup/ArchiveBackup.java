@@ -115,7 +115,7 @@ public final class ArchiveBackup {
         return atIndex(stateMachines, index);
     }
 
-    /** Returns the folder that has the newest state, and of those the one that goes back furthest without a gap. */
+    /** Returns the folder with the newest state. If there are several, returns the one that goes back furthest without a gap. */
     public ArchiveReport fullestNode() {
         return fullest().node();
     }

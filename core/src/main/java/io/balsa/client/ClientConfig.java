@@ -201,7 +201,7 @@ public final class ClientConfig {
      */
     @FunctionalInterface
     public interface LocalNode {
-        /** Returns the way into the node through memory. */
+        /** Returns the in-memory port of the node. */
         LocalPort localPort();
 
         /** Returns how clients reach the other nodes. */
@@ -294,8 +294,8 @@ public final class ClientConfig {
         }
 
         /**
-         * Sets how long a node may take to accept a connection and to welcome the client. If three attempts take longer, the client doubles this time,
-         * at most twice. Default: 500 ms.
+         * Sets how long a node may take to accept a connection and to answer the handshake. If three attempts take longer, the client
+         * doubles this time, at most twice. Default: 500 ms.
          */
         public Builder connectTimeout(final Duration timeout) {
             connectTimeout = timeout;
@@ -340,7 +340,7 @@ public final class ClientConfig {
          * {@linkplain io.balsa.statemachine.StateMachine#checkAdministrator state machine} decides. The key-value store expects the token of
          * a user. Default: empty, which is enough for a state machine without users.
          *
-         * @param bytes at most 1024
+         * @param bytes the credentials, at most 1024
          */
         public Builder credentials(final byte[] bytes) {
             credentials = bytes;

@@ -34,14 +34,15 @@ import org.jspecify.annotations.Nullable;
  *      +----------------------+----------------+---------------+-------------+
  * </pre>
  *
- * <p>A node of the same process needs no connection; the client greets it at once. A client that looks for the leader stays with another node for a moment: that node reports a new leader at once.
+ * <p>For a node of the same process, the client starts the handshake at once. While it looks for the leader, the client stays connected to
+ * a follower for a moment, because the follower reports a new leader at once.
  *
  * <p>Threading: one owner. Ownership: buffers given to the listener are borrowed.
  */
 final class MemberConnection implements AutoCloseable {
     /** Events for the owner. */
     interface Listener {
-        /** The leader, or a chosen node, has welcomed the client. */
+        /** The leader, or a chosen node, has accepted the client. */
         void onFound();
 
         /** The connection is lost, or the node is no longer the leader. Requests sent to it may be lost. */
@@ -247,7 +248,7 @@ final class MemberConnection implements AutoCloseable {
         return problems;
     }
 
-    /** Closes the connection for good. */
+    /** Closes the connection permanently. */
     @Override
     public void close() {
         connection.close();
@@ -272,7 +273,7 @@ final class MemberConnection implements AutoCloseable {
         connection.flush();
     }
 
-    /** If a lookup takes too long, it continues in the background while the client tries other members. */
+    /** Resolves the host name. If a lookup takes too long, it continues in the background while the client tries other members. */
     private void lookUp() throws IOException {
         final InetSocketAddress found = lookup.find(Objects.requireNonNull(address));
         if (found != null) {
@@ -322,7 +323,10 @@ final class MemberConnection implements AutoCloseable {
         };
     }
 
-    /** Passes on an answer. Only an answer ends the search: after only a welcome, the node may still disconnect. */
+    /**
+     * Passes on an answer. The search ends with the first answer, not with the handshake, because the node may still disconnect after the
+     * handshake.
+     */
     private boolean onAnswer(
             final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {
         if (searching && wantsLeader && phase == Phase.UP) {
@@ -343,7 +347,7 @@ final class MemberConnection implements AutoCloseable {
         isFirstRelease = header.blockLength() < ClientWelcomeDecoder.BLOCK_LENGTH;
         logOrigin = isFirstRelease ? 0 : welcome.logOrigin();
         if (wantsLeader && welcome.leaderId() != nodeId) {
-            note("does not lead, and knows of "
+            note("is not the leader, and knows "
                     + (welcome.leaderId() == 0 ? "no leader" : "leader " + welcome.leaderId()));
             follow(welcome.leaderId(), welcome.leaderAddress());
         } else if (cluster.onMet(welcome.clusterId())) {
@@ -404,7 +408,10 @@ final class MemberConnection implements AutoCloseable {
         enter(Phase.LISTENING, LISTEN_NS);
     }
 
-    /** Before the first success, a mismatch is an error of the user. Later, it is a problem of that node. */
+    /**
+     * Handles a rejection. Before the first successful connection, it is reported as an error of the user. Later, the client just tries
+     * another node.
+     */
     private void onRefused(final boolean isMismatch, final String text) {
         fail("refused: " + text, nowNs);
         if (isMismatch && wantsLeader && found == 0) {
@@ -431,7 +438,7 @@ final class MemberConnection implements AutoCloseable {
             encoder.ping(connection.sendBuffer(), nowNs);
             silence.onPing(nowNs);
         } else if (silence.isOver(nowNs)) {
-            fail("no sign of life for " + TimeUnit.NANOSECONDS.toMillis(silence.silentNs(nowNs)) + " ms", nowNs);
+            fail("nothing received for " + TimeUnit.NANOSECONDS.toMillis(silence.silentNs(nowNs)) + " ms", nowNs);
         }
     }
 

@@ -8,7 +8,7 @@ import io.balsa.consensus.quorum.VoteResult;
  * An election in progress: the nodes that were asked, and their answers (paper, 5.2; pre-vote: dissertation, 9.6).
  *
  * <p>This class is used for pre-votes and for votes. The node's own vote counts like any other. A candidate without a majority at the
- * timeout asks for pre-votes again. But it can still win its earlier term, because votes from nodes with slow disks arrive late.
+ * timeout asks for pre-votes again. Meanwhile it still counts votes of the earlier election, because nodes with slow disks answer late.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */

@@ -25,8 +25,8 @@ final class EntriesToApply {
     /** Checks that the entries up to {@code index}, which the log deletes, were applied. */
     void onCompacted(final long index) {
         if (index > takenIndex) {
-            throw new InvariantViolation(
-                    "what was not applied must stay in the log: index=" + index + ", appliedIndex<=" + takenIndex);
+            throw new InvariantViolation("entries that are not applied must stay in the log: index=" + index
+                    + ", appliedIndex<=" + takenIndex);
         }
     }
 
@@ -42,7 +42,8 @@ final class EntriesToApply {
         }
         final long taken = output.onCommit(index);
         if (taken > index) {
-            throw new InvariantViolation("more was taken than was offered: taken=" + taken + ", commitIndex=" + index);
+            throw new InvariantViolation(
+                    "more entries were taken than were offered: taken=" + taken + ", commitIndex=" + index);
         }
         final boolean told = taken > takenIndex;
         takenIndex = Math.max(takenIndex, taken);

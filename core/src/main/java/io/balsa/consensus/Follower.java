@@ -210,7 +210,7 @@ final class Follower {
 
     /** Sends the answers to the leader that are now valid. */
     boolean drain(final RaftOutput output) {
-        // The term must be durable first. Otherwise the node might forget the promise of its answer in a crash.
+        // The term must be durable first. Otherwise the node could answer, crash, and forget this term.
         if (state.leaderId() == 0 || !state.isHardStateDurable()) {
             return false;
         }

@@ -145,8 +145,7 @@ final class Leader {
      * leader could miss an earlier change and commit another one that is based on the same old membership. Their majorities might then not
      * share a voter (dissertation, 4.1, and its erratum).
      *
-     * <p>The limits for uncommitted entries do not apply. A busy cluster may need the change most, and its clients would always keep it at
-     * the limits.
+     * <p>The limits for uncommitted entries do not apply. Otherwise, the clients of a busy cluster could block the change forever.
      *
      * <p>A removed leader may still propose a change without effect. It proves to the members that the removal is committed.
      *

@@ -5,9 +5,9 @@ import io.balsa.consensus.progress.ProgressTracker;
 /**
  * Confirms linearizable reads on the leader, its own and those of followers. It uses rounds of messages or a lease (dissertation, 6.4).
  *
- * <p>The lease works as follows. If a quorum has answered a round, its members followed this leader after the start of the round. They do
- * not vote for the minimum election timeout after that. So no other node can become leader until {@code leaseDurationNs} after the
- * <em>start</em> of the round. This is true if the clocks differ by less than the difference of the two durations.
+ * <p>The lease works as follows. If a quorum has answered a round, its members followed this leader after the start of the round. After
+ * that, they do not vote until the minimum election timeout has passed. So no other node can become leader until {@code leaseDurationNs}
+ * after the <em>start</em> of the round. This holds if the clocks drift apart by less than the election timeout minus the lease duration.
  *
  * <p>The time is checked when a read is requested. So a process that was paused notices that its lease has ended, and uses a round instead.
  * After this leader has asked another node to start an election, there is no lease for the rest of the term. That message may take effect

@@ -5,7 +5,8 @@ package io.balsa.consensus;
  * has the whole log. It then asks the follower to start an election immediately, and again with each heartbeat. If this does not succeed
  * within an election timeout, the leader cancels the transfer and accepts proposals again.
  *
- * <p>A leader can never commit its last entries if too few disks have room for them. It does not wait until the follower has them.
+ * <p>If too few disks have room for the leader's last entries, these can never be committed. The transfer can then start although the
+ * follower lacks them.
  *
  * <p>The end of each transfer is reported once. The transfer was successful if the next leader is the given follower, and if this node
  * hears from it within an election timeout.

@@ -16,16 +16,16 @@ package io.balsa.consensus;
  * <p>Step 1 is necessary because the node may also have lost the newest term, in which it had helped to commit entries. It could then
  * accept an older leader that has not stepped down yet, and help it to commit other entries at the same indexes. A majority would be enough
  * to find the newest committed term. But another voter might be a candidate of a later term that can still win with a vote that this node
- * has forgotten. A removed member that does not know about its removal is not asked. It could cause harm only if it had stayed such a
- * candidate all the time.
+ * has forgotten. A removed member that does not know about its removal is not asked. This is unsafe only if that member has been such a
+ * candidate since before its removal.
  *
  * <p>The request of step 1 is a linearizable read (dissertation, 6.4) that only the other voters confirm. {@link PeerReads} is the
  * leader's side.
  *
  * <p>Step 2 ends when two things are committed and durable on this node. The first is an entry of its current term, because the leader of
- * that term has all entries committed in earlier terms. The second is everything that this leader had committed when the other voters
- * confirmed it, perhaps with the help of this node. It is not sufficient to get back only the entries whose loss is known, because the node may
- * have acknowledged more.
+ * that term has all entries committed in earlier terms. The second is this leader's commit index at the end of step 1, because those
+ * commits may have counted this node. It is not sufficient to get back only the entries whose loss is known, because the node may have
+ * acknowledged more.
  *
  * <p>A node cannot detect such a loss by itself. After a repair, {@link RecoveredState#votingFrom} contains it. Otherwise a leader or
  * another member reports how much of the log this node once had.
@@ -53,12 +53,12 @@ final class LostEntries {
         this.voteFromIndex = voteFromIndex;
     }
 
-    /** Returns whether this node may answer its leader. False only in step 1. */
+    /** Returns whether this node may answer its leader. The result is false only during step 1 of the recovery. */
     boolean mayAnswer() {
         return voteFromIndex == 0 || isLeaderConfirmed;
     }
 
-    /** Returns whether this node may vote and become leader. False in the steps 1 and 2. */
+    /** Returns whether this node may vote and become leader. The result is false during steps 1 and 2 of the recovery. */
     boolean mayVote() {
         final long index = Math.min(state.commitIndex(), state.persistedIndex());
         return voteFromIndex == 0

@@ -99,9 +99,9 @@ final class PeerReads {
     }
 
     /**
-     * Returns whether all voters that are not silent have confirmed a round. If only one voter is silent, this is sufficient, because a
-     * later leader needs the vote of another one. If several are silent, they might elect a leader among themselves. So a majority must
-     * have confirmed as well.
+     * Returns whether all voters have confirmed a round, except the silent ones (see {@link #silentMask}). If only one voter is silent,
+     * this is sufficient, because a later leader needs the vote of another one. If several are silent, they might elect a leader among
+     * themselves. So a majority must have confirmed as well.
      */
     private boolean isConfirmedByOthers(
             final long round, final long confirmedRound, final ProgressTracker tracker, final int ownSlot) {

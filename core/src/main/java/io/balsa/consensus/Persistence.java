@@ -22,8 +22,8 @@ package io.balsa.consensus;
  */
 final class Persistence {
     /**
-     * Maximum number of runs. If there are more, a run is combined with the next one. It is then reported later than possible, but never
-     * too early.
+     * Maximum number of runs. If there are more, a run is combined with the next one. Its entries are then reported as durable later than
+     * necessary, but never too early.
      */
     private static final int MAX_RUNS = 64;
 

@@ -25,10 +25,10 @@ package io.balsa.consensus;
  *     {@link Refusal#BACK_PRESSURED}, except if there is no other uncommitted proposal
  * @param eagerCommit whether followers learn about a new commit index immediately, instead of with the next append or heartbeat
  * @param maxApplyAheadEntries maximum number of committed entries that a leader applies before they are durable on its own disk; 0 for none
- * @param leaseDurationNs duration after a heartbeat in which reads need no further message if a quorum has answered it, see
- *     {@link Raft#requestLeaseRead}; 0 for no lease. It must be equal on all nodes, and needs {@code checkQuorum}. It must be below
- *     {@code electionTicks} in real time, minus two ticks and minus the possible difference of two clocks in that time. (A voter counts the
- *     current tick as a whole one, and that tick may have been late.)
+ * @param leaseDurationNs duration of a lease. If a quorum answers a heartbeat, reads need no further message for this time after the
+ *     heartbeat, see {@link Raft#requestLeaseRead}; 0 for no lease. It must be equal on all nodes, and needs {@code checkQuorum}. It must
+ *     be below {@code electionTicks} in real time, minus two ticks and minus the possible difference of two clocks in that time. (A voter
+ *     counts the current tick as a whole one, and that tick may have been late.)
  * @param quietStart whether a restarted node does not vote and does not start an election for {@code electionTicks}. So it first hears from
  *     an existing leader, which may know that the disk of this node was replaced by an older state, see {@link RaftOutput#onEntriesLost}
  * @param stepDownOnRemoval whether a leader becomes a follower after it has applied a membership in which it is not a voter (dissertation,

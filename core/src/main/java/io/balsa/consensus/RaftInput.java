@@ -22,7 +22,7 @@ public interface RaftInput {
     /** Handles the answer of a voter. */
     void onVoteReply(int from, long term, boolean preVote, boolean granted);
 
-    /** Handles the committed entry in the last vote request or answer. */
+    /** Handles the commit index and its term from the last vote request or vote reply. */
     void onCommitTold(long index, long term);
 
     /**

@@ -15,8 +15,8 @@ import io.balsa.consensus.membership.Membership;
  *     the state machine again
  * @param voteFromIndex minimum commit index at which this node may vote and lead, 0 for immediately. A node that has lost entries uses the
  *     highest index that it is known to have acknowledged. With the acknowledgement, it had promised not to vote for candidates without
- *     these entries. It votes again after an entry of its term is committed at this index or later, see {@link RaftOutput#onEntriesLost}. A
- *     node that may not vote even then uses {@link #NEVER}; it must be removed from the members and added again
+ *     these entries. It votes again after an entry of its term is committed at this index or later, see {@link RaftOutput#onEntriesLost}.
+ *     Use {@link #NEVER} for a node that must never vote again; it must be removed from the members and added again
  */
 public record RecoveredState(
         Membership membership,

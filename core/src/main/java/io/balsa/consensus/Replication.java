@@ -29,7 +29,7 @@ final class Replication {
         heartbeatsOwed = true;
     }
 
-    /** Sets whether this leader has proposed a change after which it is no voter, and has not applied it yet. */
+    /** Sets whether this leader is leaving the voters: it has proposed such a change, but has not applied it yet. */
     void leaving(final boolean isProposed) {
         isLeaving = isProposed;
     }
@@ -52,8 +52,9 @@ final class Replication {
 
     private boolean replicate(final RaftOutput output, final int slot) {
         final Progress progress = tracker.progressAt(slot);
-        // If there is no snapshot yet, the leader continues with appends. The entry that the next snapshot must include
-        // may need this member for its commit.
+        // If there is no snapshot yet, the leader continues with appends. The next snapshot may have to wait for an
+        // entry that cannot be
+        // committed without this member.
         if (progress.needsSnapshot(state.terms().baseIndex()) && offerSnapshot(output, slot, progress)) {
             return true;
         }

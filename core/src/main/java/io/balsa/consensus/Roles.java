@@ -16,7 +16,10 @@ final class Roles {
     /** A tick so far in the past that any lease from that time has ended. */
     private static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** The longest sync that a node expects of other voters, in election timeouts. A disk that hung once must not delay elections for long. */
+    /**
+     * Upper limit for the expected duration of another voter's sync, in election timeouts. A disk that hung once must not delay elections
+     * for long.
+     */
     private static final long LONGEST_SYNC = 10;
 
     private final RaftState state;
@@ -113,8 +116,8 @@ final class Roles {
 
     /**
      * Returns whether a lease that this node has confirmed may still be valid (dissertation, 6.4.1). The time starts with the last message
-     * of a leader, even if this node has a newer term by now. The leader of the older term does not know the newer one yet and still
-     * answers reads. After a restart, the node may also have confirmed a lease that it has forgotten.
+     * of a leader, even if this node has a newer term by now. The old leader may not know the newer term yet, and may still answer reads.
+     * After a restart, the node may also have confirmed a lease that it has forgotten.
      */
     private boolean keepsLease() {
         final RaftConfig config = state.config();
@@ -193,8 +196,9 @@ final class Roles {
         if (isLeader()) {
             leader.onQuorumMoved();
         } else if (wasVoteUnderWay && !isVoteUnderWay()) {
-            // The vote counts from now on, so the election has the whole timeout. The disks of other voters may be
-            // as slow, and busy when the candidate asks.
+            // The vote is durable only now, so restart the election timeout. The disks of other voters may be as slow,
+            // and busy when the
+            // candidate asks.
             final long syncTicks =
                     Math.min(timer.elapsedTicks(), LONGEST_SYNC * state.config().electionTicks());
             timer.onHeard();
@@ -275,8 +279,9 @@ final class Roles {
             if (preVote) {
                 voter.refusePreVote(from);
             } else {
-                // See figure 2, "RequestVote", 1. Without an answer, a candidate that starts one old term after the
-                // other might never reach the current one.
+                // See figure 2, "RequestVote", 1. The answer tells the candidate the current term. Without it, the
+                // candidate might never
+                // catch up with that term.
                 replies.oweStaleTermReply(from);
             }
             return false;
@@ -301,7 +306,7 @@ final class Roles {
         return isPromotable() && priority < state.config().priority();
     }
 
-    /** Handles an answer to a vote request. It counts for the current election or shows a higher term. */
+    /** Handles an answer to a vote request. The answer is counted in the current election, or it reveals a higher term. */
     void onVoteReply(final int from, final long term, final boolean preVote, final boolean granted) {
         final boolean preVoteGranted = preVote && granted;
         // A granted pre-vote contains the term of the request. Its sender may have reached that term in the meantime.
@@ -325,7 +330,7 @@ final class Roles {
     }
 
     /**
-     * Handles a committed entry in the message of a voter or candidate. If this node has the same entry, it also has the same entries
+     * Handles the commit index and its term in a vote request or vote reply. If this node has the same entry, it also has the same entries
      * before it, so it commits them (paper, 5.3).
      *
      * <p>Without this, a group could be blocked. A leader that removes itself steps down after it has applied its removal. The last other
@@ -369,8 +374,9 @@ final class Roles {
     }
 
     /**
-     * Handles a part of a long message that is still arriving. No heartbeat can overtake it. So each part counts as a heartbeat, and is
-     * answered as often. Otherwise, on a slow network, followers would replace each leader that sends such a message.
+     * Handles a part of a long message that is still arriving. Heartbeats wait behind such a message. So each part counts as a heartbeat,
+     * and the node answers at the heartbeat interval. Otherwise, on a slow network, followers would replace each leader that sends such a
+     * message.
      */
     void onPartReceived(final int from) {
         if (state.role() != Role.FOLLOWER || state.leaderId() != from) {

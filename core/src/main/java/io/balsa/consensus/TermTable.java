@@ -62,7 +62,7 @@ public final class TermTable {
      */
     public long append(final long count, final long term) {
         if (term < lastTerm() || count < 1) {
-            throw new InvariantViolation("terms never fall along a log: lastIndex=" + lastIndex + ", lastTerm="
+            throw new InvariantViolation("the terms in a log must not decrease: lastIndex=" + lastIndex + ", lastTerm="
                     + lastTerm() + ", term=" + term + ", count=" + count);
         }
         final long firstIndex = lastIndex + 1;
@@ -77,7 +77,7 @@ public final class TermTable {
     public void truncate(final long fromIndex) {
         if (fromIndex <= baseIndex) {
             throw new InvariantViolation(
-                    "entries of a snapshot are never cut: fromIndex=" + fromIndex + ", baseIndex=" + baseIndex);
+                    "entries in a snapshot must not be removed: fromIndex=" + fromIndex + ", baseIndex=" + baseIndex);
         }
         while (runCount > 0 && firstIndexes[runCount - 1] >= fromIndex) {
             runCount--;
@@ -143,7 +143,8 @@ public final class TermTable {
 
     /**
      * Returns the highest index up to {@code index} whose term is not above {@code term}. This is the highest index at which two logs can
-     * agree. With it, a rejected leader can skip whole terms (paper, end of 5.3). The result is at least {@link #baseIndex()}.
+     * agree. After a rejected append, the leader uses it to skip whole terms (paper, end of 5.3). The result is at least
+     * {@link #baseIndex()}.
      */
     public long highestIndexNotAbove(final long index, final long term) {
         long candidate = Math.min(index, lastIndex);

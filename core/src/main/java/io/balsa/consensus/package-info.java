@@ -7,8 +7,8 @@
  * must happen.
  *
  * <p>The output is computed from the current state at that time. There is no queue, so several changes automatically become one output, and
- * no queue can overflow. A message is sent only after its promise is durable: a vote after the sync of the vote, and an acknowledgement
- * after the sync of the entries.
+ * no queue can overflow. A message is sent only after the state that it reports is durable. A vote waits for the sync of the vote, and an
+ * acknowledgement waits for the sync of the entries.
  *
  * <p>A program that uses this package must provide a log, a way to send messages, and a timer. {@code io.balsa.example.EmbeddedCore} in the
  * tests is a whole cluster in two hundred lines. Each turn of its loop has these steps: pass the inputs, write the entries that

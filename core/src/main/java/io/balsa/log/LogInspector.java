@@ -367,8 +367,8 @@ public final class LogInspector {
                 ? tailDamage(file, buffer)
                 : new FoundDamage(
                         0,
-                        "a segment that begins with entry " + (lastIndex + 1) + " behind term " + lastTerm,
-                        "one that begins with entry " + header.firstIndex() + " behind term " + header.previousTerm(),
+                        "a segment that begins with entry " + (lastIndex + 1) + " after term " + lastTerm,
+                        "one that begins with entry " + header.firstIndex() + " after term " + header.previousTerm(),
                         true);
         lastIndex = scan.index();
         lastTerm = scan.term();

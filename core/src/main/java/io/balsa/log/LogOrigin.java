@@ -91,8 +91,8 @@ public final class LogOrigin {
     }
 
     /**
-     * Sets what runs before the origin of an awaited snapshot is replaced by another one. It must discard that snapshot, because the file does
-     * not name its origin and would pass as one of the other log.
+     * Sets the action that runs when the node stops waiting for a snapshot of one log, and follows another log. The action must discard
+     * that snapshot. The file does not contain its origin, so it could be mistaken for a snapshot of the other log.
      */
     public void beforeOtherLog(final Runnable discardSnapshot) {
         beforeOtherLog = discardSnapshot;
@@ -136,10 +136,7 @@ public final class LogOrigin {
         return unseenIndex == 0 || origin.isKnown() ? begin(index, term, payload) : 0;
     }
 
-    /**
-     * Creates an origin if the log has none, even if it may have contained one that this node does not know. Otherwise like
-     * {@link #onTermStart}.
-     */
+    /** Creates an origin if the log has none, even if deleted entries may have contained one. Otherwise like {@link #onTermStart}. */
     public int begin(final long index, final long term, final MutableDirectBuffer payload) {
         if (origin.isKnown() && origin.index() < index) {
             return 0;
@@ -189,8 +186,8 @@ public final class LogOrigin {
     }
 
     /**
-     * This node starts to receive a snapshot that may replace its log. The origin of the snapshot is stored at once. If the process ends
-     * before the log is replaced, the next start replaces the log, and it has no leader to ask for the origin.
+     * This node starts to receive a snapshot that may replace its log. The origin of the snapshot is stored at once. The process may end
+     * before the log is replaced. The next start then replaces the log, and cannot ask a leader for the origin.
      *
      * @param leaders committed origin in the log of the leader that sends the snapshot, or {@link Origin#NONE}
      */
@@ -201,8 +198,8 @@ public final class LogOrigin {
     }
 
     /**
-     * Returns whether the log of a member is not the one from which this node receives a snapshot. Another member of that log can also send the
-     * snapshot, or a different one.
+     * Returns whether a member has a different log than the snapshot that this node is receiving. Another member of that log can also send
+     * the snapshot, or a different one.
      *
      * @param members committed origin of the member's log, or {@link Origin#NONE}; the result is then false
      */
@@ -219,7 +216,7 @@ public final class LogOrigin {
         }
     }
 
-    /** Another member knows the origin that this node did not know. */
+    /** Adopts the origin that another member has reported, because this node did not know it. */
     public void settle(final Origin committed) {
         note(committed, false);
         change(committed, true);

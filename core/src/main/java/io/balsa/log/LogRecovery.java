@@ -212,7 +212,7 @@ final class LogRecovery {
         return segment;
     }
 
-    /** A segment without a header is the spare, or the first segment of an empty log. */
+    /** Handles a segment without a header. A segment without a header is the spare, or the first segment of an empty log. */
     private void takeSpare(final LogSegment segment, final boolean only) {
         if (only) {
             spare = null;
@@ -241,8 +241,8 @@ final class LogRecovery {
             throw Damage.at(
                     segment.path(),
                     SegmentLayout.HEADER_OFFSET,
-                    "a segment that begins with entry " + (lastIndex + 1) + " behind term " + lastTerm,
-                    "one that begins with entry " + header.firstIndex() + " behind term " + header.previousTerm());
+                    "a segment that begins with entry " + (lastIndex + 1) + " after term " + lastTerm,
+                    "one that begins with entry " + header.firstIndex() + " after term " + header.previousTerm());
         }
         if (!segments.isEmpty()) {
             lastSegment().seal(lastIndex);
@@ -264,7 +264,7 @@ final class LogRecovery {
         }
     }
 
-    /** The header of a spare is written first. So a segment without a header must be empty. */
+    /** Checks that a segment without a header is empty, because the header is always written first. */
     private static void checkZero(final Path path, final DirectBuffer bytes) {
         final int end = TornTail.endOfData(bytes, 0);
         if (end > 0) {
@@ -385,7 +385,7 @@ final class LogRecovery {
         return Objects.requireNonNull(roomToOverwrite);
     }
 
-    /** Returns facts about the recovered entries. */
+    /** Returns a summary of the recovered entries. */
     RecoveredEntries entries() {
         return entries;
     }

@@ -106,8 +106,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Does one step to prepare the spare, if necessary. But if the file system has too little space to overwrite files, first deletes those
-     * that wait to be reused. Without this space, the log accepts no entries. It does the same for a snapshot that needs their space.
+     * Does one step to prepare the spare, if necessary. If free space is short, it first deletes the files that wait to be reused. The log
+     * may need this space to overwrite files on a copy-on-write file system, or a snapshot may need it.
      *
      * @param usedBytes used bytes of the active segment
      * @return whether a step was done
@@ -141,7 +141,7 @@ final class SegmentAllocator {
 
     /**
      * Returns whether another file may be created: only the last file may be without a header. The calling thread cannot know this itself.
-     * The segment that it checked may be full because the log has already taken another one.
+     * The log may have moved to another segment since the thread last checked.
      */
     private boolean isNextAllowed() {
         final LogSegment last = taken;
@@ -162,8 +162,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Returns whether the next segment exists and has room for this many bytes of frames. Creates it if necessary, unless that has failed
-     * before: then only {@link #step} retries, which does not delay the appender.
+     * Returns whether the next segment exists and has room for this many bytes of frames. Creates it if necessary. After a failure, only
+     * {@link #step} tries again, so that the appender is not delayed.
      */
     synchronized boolean hasSpare(final int frameBytes) {
         lengthenFor(frameBytes);
@@ -401,7 +401,10 @@ final class SegmentAllocator {
         return null;
     }
 
-    /** If a file cannot be opened now, for example because there are too many open files, it is tried again for the next spare. */
+    /**
+     * Opens the file of an old segment. If a file cannot be opened now, for example because there are too many open files, it is tried
+     * again for the next spare.
+     */
     private DiskFile openOrGiveBack(final LogSegment segment) throws IOException {
         boolean done = false;
         try {

@@ -4,8 +4,8 @@ import io.balsa.log.Origin;
 import org.agrona.DirectBuffer;
 
 /**
- * Decides which messages are about this node's log, so that the core sees only those. The defaults are for groups without origins, and
- * accept all messages. {@link PeerOrigins} contains the rules for the others.
+ * Filters out messages that are about the log of another cluster with the same id, so that the core does not see them. The defaults are for
+ * groups without origins, and accept all messages. {@link PeerOrigins} contains the rules for the others.
  *
  * <p>Threading: the transport's thread.
  */
@@ -23,7 +23,7 @@ public interface OriginRules {
      */
     default void onStatement(final int from, final Origin origin, final boolean isCommitted, final long unseenIndex) {}
 
-    /** Entries were written to the log. Entries that the log already had from the first of them on were removed before. */
+    /** Entries were written to the log. They have replaced any old entries from the first index on. */
     default void onEntriesWritten(
             final long firstIndex, final DirectBuffer frames, final int offset, final int endOffset) {}
 

@@ -15,7 +15,7 @@ public final class OwnHost {
     /**
      * Returns the address from which this machine connects to another one, in the form of a setting. Sends nothing to that machine.
      *
-     * @param other {@code host:port}; the call blocks while a name is resolved
+     * @param other address of the other machine, as {@code host:port}; the call blocks while a name is resolved
      * @throws IOException if the name is unknown, or there is no route
      */
     public static String towards(final String other) throws IOException {
@@ -32,7 +32,7 @@ public final class OwnHost {
     }
 
     /**
-     * Returns whether an address leads every machine to itself.
+     * Returns whether an address refers to the local machine wherever it is used.
      *
      * @param address {@code host:port}; the call blocks while a name is resolved
      */
@@ -42,8 +42,8 @@ public final class OwnHost {
     }
 
     /**
-     * Returns whether a host leads every machine to itself. Of all names, this is only true for localhost. On Debian, the name of a machine has
-     * a loopback address, but only on that machine.
+     * Returns whether a host refers to the local machine wherever it is used. The only such name is {@code localhost}. On Debian, the name
+     * of a machine has a loopback address, but only on that machine.
      *
      * @param address the address of the host on this machine
      */

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  *   not committed   another              OPEN       a normal conflict, which Raft resolves
  * </pre>
  *
- * <p>If two logs have different origins, all their entries differ from the first of the two origins on. So if an entry there has the same
- * index and term in both logs, the logs are foreign as well.
+ * <p>If two logs have different origins, all their entries differ, starting at the lower of the two origin indexes. If such an entry still
+ * has the same index and term in both logs, the logs are foreign to each other.
  *
- * <p>Two cases are treated as equal, because nothing is known. These are a peer whose protocol version has no origins, and entries that were removed
- * before the node knew about origins.
+ * <p>In two cases an origin is unknown, and the logs are assumed to be the same. The peer may use a protocol version without origins. Or an
+ * older release may have deleted the entry with the origin.
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only if an origin changes, or a peer connects for the first time.
  */
@@ -191,7 +191,10 @@ public final class PeerOrigins implements OriginRules {
         return index <= prevIndex || index > prevIndex + entryCount || mayShareLog(leaderId, index, entriesTerm);
     }
 
-    /** After the end of this node's log, its last entry counts: if that has the same term, the core takes it for one of the peer. */
+    /**
+     * Returns whether both logs have the same index and term at a place where they must differ. If the index is beyond this node's log, the
+     * last entry is compared. With an equal term, the core would mistake that entry for the peer's.
+     */
     private boolean agreesWhereItCannot(final PeerOrigin peer, final long index, final long term) {
         final long heldIndex = Math.min(index, raft.lastIndex());
         return heldIndex >= peer.firstDifference() && heldIndex > raft.baseIndex() && raft.termAt(heldIndex) == term;

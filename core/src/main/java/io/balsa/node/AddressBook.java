@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * <p>The settings of a node that has joined may lack a member, and this member may announce nothing. So members also pass on the addresses
  * in their settings, with the generation {@link Announcement#FROM_SETTINGS}. These never replace the settings of the receiver.
  *
- * <p>Announcements are not in the log. The log needs a majority, and a majority that has moved can only meet after it knows the new
- * addresses. A wrong address does not endanger the data, because both sides of a connection check each other's ids.
+ * <p>Announcements are not in the log. The log needs a majority. But if most nodes have moved, they can connect only after they know the
+ * new addresses. A wrong address does not endanger the data, because both sides of a connection check each other's ids.
  *
  * <p>Threading: one thread.
  */
 final class AddressBook {
-    /** Most announcements. Those of former members are kept while there is space, so that their ids are not used again. */
+    /** Maximum number of announcements. Those of former members are kept while there is space, so that their ids are not used again. */
     static final int CAPACITY = 128;
 
     /** Address in a record that only says that an id is taken. Every real address replaces it. */
@@ -148,8 +148,8 @@ final class AddressBook {
     }
 
     /**
-     * Handles another address that the members have for this node. If this node announces an address, it does so again with a higher
-     * generation. Otherwise it may be a node that was replaced, so it leaves the address to its successor.
+     * Handles a conflict: the members have a different address for this node. If this node announces an address, it does so again with a
+     * higher generation. Otherwise it may be a node that was replaced, so it leaves the address to its successor.
      *
      * @return the other address, null if none has arrived since the last call
      */

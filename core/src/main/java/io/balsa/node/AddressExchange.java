@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replicates the {@link AddressBook} among the members, and decides with which nodes this node keeps connections: its peers.
  *
- * <p>Peers are the nodes in the current membership, those in the settings, and guests. A guest has introduced itself, is a member according to
- * another node, or was removed from the membership. It may be a node that waits to be added, or a leader that joined while this node
- * was down. A guest stays a peer until it has been disconnected for {@value #GUEST_MS} ms.
+ * <p>Peers are the nodes in the current membership, those in the settings, and guests. A <em>guest</em> is a node that has introduced
+ * itself, that another node lists as a member, or that was removed from the membership. For example, it may wait to be added, or it may be
+ * a leader that joined while this node was down. A guest stays a peer until it has been disconnected for {@value #GUEST_MS} ms.
  *
  * <p>Each peer gets all announcements after it has connected, and again after each change of them or of the membership.
  *
@@ -31,7 +31,10 @@ import org.jspecify.annotations.Nullable;
 final class AddressExchange implements AnnouncementHandler {
     static final int GUEST_MS = 10_000;
 
-    /** Shortest time between two answers to a rival. Two processes with the same node id would otherwise answer each other without a pause. */
+    /**
+     * Minimum time between two announcements that correct the address of this node. Two processes with the same node id would otherwise
+     * answer each other without a pause.
+     */
     private static final int RIVAL_MS = 1_000;
 
     private static final int UNTOLD = -1;
@@ -114,7 +117,10 @@ final class AddressExchange implements AnnouncementHandler {
         update();
     }
 
-    /** Returns whether a node is known to accept no announcements: this one because of its settings, or a connected one. */
+    /**
+     * Returns whether a node is known to accept no announcements, because its protocol version is too old. This is known for this node and
+     * for connected ones.
+     */
     boolean isTooOld(final int nodeId) {
         final int version = nodeId == config.nodeId()
                 ? PartSettings.versions(config).newest()
@@ -212,7 +218,10 @@ final class AddressExchange implements AnnouncementHandler {
         return addresses;
     }
 
-    /** A node that waits to be added does not know the current membership. Any node in the book may be the leader. */
+    /**
+     * Returns whether a node is a peer even if it is not a guest. A node that waits to be added does not know the current membership. Any
+     * node in the book may be the leader.
+     */
     private boolean isRegular(final int nodeId) {
         return membership.contains(nodeId) || config.member(nodeId) != null || !membership.contains(config.nodeId());
     }

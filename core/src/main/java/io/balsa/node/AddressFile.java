@@ -137,7 +137,7 @@ final class AddressFile implements Agent {
         return "address-file";
     }
 
-    /** Writes the requested content. Always returns 0, because no thread waits for more work. */
+    /** Writes the requested content. Always returns 0, because the write creates no further work. */
     @Override
     public int doWork() {
         if (!hasFailed || clock.nanoTime() - retryAtNs >= 0) {

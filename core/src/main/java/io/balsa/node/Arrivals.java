@@ -1,7 +1,7 @@
 package io.balsa.node;
 
 /**
- * The inputs of a duty cycle from outside. The duty cycle waits here if there is no work.
+ * The external inputs of the duty cycle, such as socket events. The duty cycle waits here if there is no work.
  *
  * <p>Threading: one thread polls and waits. Any thread may call {@link #wakeUp}.
  */

@@ -5,14 +5,15 @@ import java.util.Map;
 import org.agrona.BitUtil;
 
 /**
- * The buffers that must have space for the largest command or response. If the size of such a buffer is not set, it grows with these.
+ * The buffers that must have space for the largest command or response. If the size of such a buffer is not set, it is derived from the
+ * limits for commands and responses.
  */
 final class BufferSizes {
     /** A record may use an eighth of a ring, including its header. */
     private static final int RECORDS_IN_A_RING = 16;
-    /** So the largest command does not have to wait until the previous one is written. */
+    /** Minimum number of the largest commands that must fit. So a command does not have to wait until the previous one is written. */
     private static final int LEAST_COMMANDS_IN_THE_LOG = 2;
-    /** More commands can arrive during a sync. */
+    /** Default number of the largest commands that fit. It is above the minimum, because more commands can arrive during a sync. */
     private static final int COMMANDS_IN_THE_LOG = 4;
 
     private final Map<NodeSetting, Long> numbers;
@@ -59,7 +60,7 @@ final class BufferSizes {
         }
     }
 
-    /** A part of the log must have space for an entry with its headers. */
+    /** Sets or checks the size of a log buffer or segment, which must have space for an entry with its headers. */
     private void log(final NodeSetting part) {
         final long commandBytes = get(NodeSetting.MAX_COMMAND_BYTES);
         addIfAbsent(part, COMMANDS_IN_THE_LOG * commandBytes);
@@ -70,8 +71,8 @@ final class BufferSizes {
     }
 
     /**
-     * A buffer of a connection always has space for the largest message from or to a client. A smaller setting is ignored, because
-     * a new release may make these messages longer.
+     * Sets the buffer size of connections. A buffer of a connection always has space for the largest message from or to a client. A smaller
+     * setting is ignored, because a new release may make these messages longer.
      */
     private void connections() {
         final int messageBytes = ClientFrame.largestLength(

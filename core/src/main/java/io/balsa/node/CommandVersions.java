@@ -75,7 +75,10 @@ final class CommandVersions {
                 && (raisedTerm != raft.term() || apply.appliedIndex() >= raisedIndex);
     }
 
-    /** Returns whether the active version stays as it is, until a member connects or is upgraded, or the disk has space. */
+    /**
+     * Returns whether no change of the active version is pending. That can change when a member connects or is upgraded, or when a full
+     * disk has space again.
+     */
     boolean isSettled() {
         return isInForceKnown() && (newestOfAllMembers() <= apply.commandVersion() || !hasRoom());
     }

@@ -98,7 +98,7 @@ final class ConsensusAgent implements Agent {
         return 1;
     }
 
-    /** This also happens after a failure if the node is not closed. So requests do not wait forever. */
+    /** Also called after a failure, even if the node is not closed. So requests do not wait forever. */
     @Override
     public void onClose() {
         status.close();

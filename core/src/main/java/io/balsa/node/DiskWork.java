@@ -10,7 +10,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The disk work of a node, as its duty cycle sees it. Other threads do this work, except with {@link ThreadingMode#SHARED_INLINE_SYNC}.
+ * Connects the duty cycle with the disk work of a node. Other threads do this work, except with {@link ThreadingMode#SHARED_INLINE_SYNC}.
  *
  * <p>A leader steps down if a sync takes too long. With a blocked disk it delays the whole group, and another node may have a better disk.
  *
@@ -51,7 +51,7 @@ final class DiskWork {
         return sync.completedSequence() != persistedSequence;
     }
 
-    /** Tells the core what has become durable. */
+    /** Reports completed syncs to the core. */
     int takeInSyncs() {
         final Throwable failure = sync.failure();
         if (failure != null) {

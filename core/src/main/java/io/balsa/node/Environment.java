@@ -16,7 +16,7 @@ import org.agrona.concurrent.NanoClock;
 
 /**
  * The environment of a node: disk, clock, random numbers, and connections to peers, clients and monitoring systems. A node has no other
- * access to the outside. So another environment, such as a simulator, runs exactly the same node as a real machine.
+ * access to the outside. So a simulator can run exactly the same node code as a real machine.
  *
  * <p>An environment belongs to one node, which closes it. Threading: the owner of the node creates and closes the environment, and the duty
  * cycle uses it. All threads of the node may use {@link #clock} and {@link Arrivals#wakeUp}.

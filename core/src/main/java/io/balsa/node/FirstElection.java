@@ -9,8 +9,8 @@ import java.util.function.Supplier;
  * Delays the first election of a node without data until the members that joined the cluster later had time to connect.
  *
  * <p>Such a node may be the first one of a new cluster, or it may have lost its disk. In a cluster that grew, the first members could then
- * elect a leader among themselves and start again without the data. With their first message, the other members inform the node of its loss,
- * see {@link PeerIndexes}. The node knows the later members from its settings, or because they introduce themselves.
+ * elect a leader among themselves and start again without the data. The first message of another member tells the node that it has lost
+ * data, see {@link PeerIndexes}. The node knows the later members from its settings, or because they introduce themselves.
  *
  * <p>The delay is limited, because the other nodes of a new cluster may start later. But if a connected member has a log, the node never starts
  * the first election. It has lost its disk or has started late, and waits for the leader of that log. It still votes.

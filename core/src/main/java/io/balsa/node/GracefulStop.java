@@ -57,7 +57,8 @@ final class GracefulStop {
 
     /**
      * Returns whether the cluster does not need this node any more. After a transfer, the node stays until the next leader has committed an
-     * entry of its own term. In a group of two, the other node needs the vote of this one and its acknowledgement for earlier entries.
+     * entry of its own term. In a group of two, the other node needs this node's vote, and also its acknowledgement to commit earlier
+     * entries.
      */
     private boolean isDispensable(final Raft raft) {
         if (raft.isLeader()) {

@@ -17,7 +17,10 @@ import io.balsa.consensus.membership.Membership;
  * <p>Threading: the consensus duty cycle.
  */
 final class ImpairedLeader {
-    /** Length of this pause, in units of the time between two requests. After it, other nodes may have space again. */
+    /**
+     * Longest time for which a leader with a full disk keeps its role, in units of the time between two requests. After it, other nodes may
+     * have space again.
+     */
     static final int LONG_REST = 500;
 
     private final int nodeId;

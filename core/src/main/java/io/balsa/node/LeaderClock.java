@@ -44,7 +44,7 @@ final class LeaderClock {
 
     /** Whether the clock was set for the commands of this duty cycle. */
     private boolean isSet;
-    /** Whether a timer has expired, but the log has no room for the entry that says so. */
+    /** Whether a timer has expired, but the log has no room for the time entry. */
     private boolean isBlocked;
     /** Whether a command has come in this duty cycle after the clock was set. */
     private boolean isFollowed;
@@ -100,7 +100,7 @@ final class LeaderClock {
         return isSet ? 1 : 0;
     }
 
-    /** Returns whether a timer has expired that only a leader with disk space can report. */
+    /** Returns whether a timer has expired, but the log has no room for the time entry. */
     boolean isBlocked() {
         return isBlocked;
     }

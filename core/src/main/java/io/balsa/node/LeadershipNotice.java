@@ -23,7 +23,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class LeadershipNotice {
     private static final System.Logger LOGGER = System.getLogger(RaftNode.class.getName());
-    /** Inaccuracy of the timeout of a voter in ticks. A voter counts the current tick as a whole one, and that tick may have been late. */
+    /**
+     * Number of ticks by which the timeout of a voter can end too early. A voter counts the current tick as a whole one, and that tick may
+     * have been late.
+     */
     private static final int INEXACT_TICKS = 2;
     /** Maximum difference between the speeds of two clocks, as a fraction. */
     private static final double GREATEST_DRIFT = 0.01;

@@ -79,7 +79,8 @@ final class ListenAddress {
         warn(
                 config,
                 port,
-                "this machine takes its own name for a loopback address, which other members cannot reach: host=" + host
+                "this machine resolves its own name to a loopback address, which other members cannot reach: host="
+                        + host
                         + ", address=" + own.getHostAddress()
                         + "; listening on all addresses, so the node can be reached from every network of this"
                         + " machine. To use only one address, set bind, or correct the name in"
@@ -87,14 +88,17 @@ final class ListenAddress {
         return new InetSocketAddress(port);
     }
 
-    /** Logs a warning once, although it is true for all ports of the node. */
+    /** Logs a warning only once, not for each port of the node. */
     private static void warn(final NodeConfig config, final int port, final String text) {
         if (port == config.listening().peerPort()) {
             LOGGER.log(Level.WARNING, text);
         }
     }
 
-    /** The address may be intended, because the node is then available for clients and members on its own machine. */
+    /**
+     * Warns if members on other machines cannot reach this node. The address may be intended, because the node is then available for
+     * clients and members on its own machine.
+     */
     private static void warnOfOthers(final NodeConfig config, final String host, final int port) {
         if (config.members().size() > 1) {
             warn(

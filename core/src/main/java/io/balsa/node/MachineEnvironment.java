@@ -37,10 +37,12 @@ import org.agrona.concurrent.SystemNanoClock;
  * The file system, the clock and the network of the machine, with one selector for peers and clients. A simulator can replace parts of it.
  */
 class MachineEnvironment implements Environment {
-    /** The buffers of clients may use the memory outside the heap divided by this number. The rest is for the log and the state machine. */
+    /**
+     * The limit for the buffers of clients is the off-heap memory divided by this number. The rest is for the log and the state machine.
+     */
     private static final int SHARE_FOR_CLIENTS = 4;
 
-    /** What Java and the node need besides log segments, in bytes: code, classes, threads, a small heap and buffers. */
+    /** Memory that Java and the node need besides log segments, in bytes: code, classes, threads, a small heap and buffers. */
     private static final long BASE_BYTES = 64 << 20;
     /** A start reads the last segment and the one before it into memory. */
     private static final int SEGMENTS_IN_MEMORY = 2;
@@ -170,7 +172,7 @@ class MachineEnvironment implements Environment {
         try {
             return new MonitoringPort(ListenAddress.of(config, port), "balsa-monitoring-" + config.nodeId(), pages);
         } catch (final IllegalStateException e) {
-            // The cluster needs the node more than its metrics.
+            // Continue without the port: the node is more important than its metrics.
             NodeEvents.notMonitored(config.nodeId(), e);
             return () -> {};
         }

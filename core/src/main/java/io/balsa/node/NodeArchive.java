@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * thread reports its state: the one that runs this agent. Any thread may read the metrics.
  */
 final class NodeArchive implements Agent, AutoCloseable {
-    /** The event log reports an archive that is behind by this time. */
+    /** If the archive is behind by this time, the node logs a warning. */
     static final long BEHIND_NS = 30_000_000_000L;
     /** An archive counts as up to date if it is behind by less than this time. */
     private static final long CURRENT_NS = 1_000_000_000L;
@@ -186,7 +186,8 @@ final class NodeArchive implements Agent, AutoCloseable {
 
         @Override
         public long currentMs() {
-            // The time is read first. A pause between the two calls then makes the result earlier.
+            // Read the time first. If the thread pauses between the two calls, the result is then too early, which is
+            // safe.
             final long nowMs = timeMs();
             final long ageNs = status.provenStateAgeNs();
             return ageNs == StateAge.NONE ? 0 : nowMs - TimeUnit.NANOSECONDS.toMillis(ageNs);

@@ -38,7 +38,7 @@ public final class NodeCounters {
         return differentStates.getAcquire();
     }
 
-    /** Returns the last index at which the state of this node was compared with that of another member, 0 for none. */
+    /** Returns the index of the last comparison between this node's state and another member's state, 0 for none. */
     public long comparedIndex() {
         return comparedIndex.getAcquire();
     }
@@ -55,7 +55,7 @@ public final class NodeCounters {
         }
     }
 
-    /** With a single writer, no atomic addition is necessary. It is enough that readers see the new value. */
+    /** Adds 1 to a counter. With a single writer, no atomic addition is necessary. It is enough that readers see the new value. */
     private static void increment(final AtomicLong counter) {
         counter.setRelease(counter.getPlain() + 1);
     }

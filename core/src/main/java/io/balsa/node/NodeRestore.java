@@ -100,7 +100,7 @@ public final class NodeRestore {
                     && (!disk.isDirectory(dataDirectory)
                             || !disk.list(dataDirectory).isEmpty())) {
                 throw new StorageException("data directory is not empty: path=" + dataDirectory
-                        + "; name another one, or move what is there away");
+                        + "; name another one, or move its content away");
             }
             disk.createDirectories(dataDirectory);
         } catch (final IOException e) {

@@ -105,8 +105,8 @@ public final class NodeStatus {
     }
 
     /**
-     * Returns the age of this node's state in nanoseconds: the time since it contained everything that was committed. It is a few
-     * milliseconds if the node is up to date. It grows while the node catches up, and while it knows no leader.
+     * Returns the age of this node's state in nanoseconds: the time since the state was last up to date. It is a few milliseconds if the
+     * node is up to date. It grows while the node catches up, and while it knows no leader.
      */
     public long stateAgeNs() {
         return stateAge.ns(clock.nanoTime());

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.Agent;
 
 /**
- * Stores how much of the log the other members have had, also across restarts.
+ * Stores the highest log index that each other member has reported, also across restarts.
  *
  * <p>If the disk of a node was replaced by an older state or emptied, the node cannot detect this by itself. With its vote, it could elect a
  * leader that lacks entries which the node had acknowledged. So the other members inform it, see {@link PeerReports}.
@@ -85,7 +85,7 @@ final class PeerIndexes implements Agent {
         return "peer-indexes";
     }
 
-    /** Writes new values to the file. Always returns 0, because no thread waits for more work. */
+    /** Writes new values to the file. Always returns 0, because the write creates no further work. */
     @Override
     public int doWork() {
         for (final HeldIndex peer : known) {

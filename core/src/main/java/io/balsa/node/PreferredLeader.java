@@ -8,8 +8,8 @@ import java.util.function.IntPredicate;
 /**
  * Transfers leadership to the node that should have it; see {@link NodeSetting#LEADER_PREFERRED}.
  *
- * <p>Elections do not depend on this setting. Any node can become leader, and then waits until the preferred node has been connected and has
- * stored all entries for some time. Short delays do not matter, because under load there are always some.
+ * <p>Elections do not depend on this setting. Any node can become leader. It transfers the leadership after the preferred node has been
+ * connected and up to date for some time. Short delays do not matter, because under load there are always some.
  *
  * <p>If the preferred node soon loses the leadership again, for example because of its disk, the other nodes wait longer before the next
  * attempt. So it cannot disturb the cluster for long.
@@ -17,7 +17,10 @@ import java.util.function.IntPredicate;
  * <p>Threading: the consensus duty cycle.
  */
 final class PreferredLeader {
-    /** Time before the first transfer, in election timeouts. A node that has just started may be stopped again. */
+    /**
+     * Time before the first transfer, in election timeouts. The leader waits because a node that has just started may soon be stopped
+     * again.
+     */
     static final int FIRST_WAIT = 10;
     /** Maximum time between two transfers, in election timeouts. */
     static final int LONGEST_WAIT = 1_000;

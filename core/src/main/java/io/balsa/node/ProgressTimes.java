@@ -15,7 +15,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>Threading: the consensus duty cycle writes, and any thread may read the histograms.
  */
 final class ProgressTimes {
-    /** A power of two. There is one batch per duty cycle, and a commit takes far fewer cycles. */
+    /** Number of slots, a power of two. There is one batch per duty cycle, and a commit takes far fewer cycles. */
     private static final int SLOTS = 1024;
 
     private final NanoClock clock;

@@ -9,8 +9,8 @@ import io.balsa.log.LogSyncAgent;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Writes what the consensus core wants on disk: term and vote, the entries that it creates itself, and the mark of lost entries.
- * {@link DiskWork} starts the requested syncs, and reports their end to the core.
+ * Stores the data of the consensus core: term and vote, the entries that it creates itself, and the mark of lost entries. {@link DiskWork}
+ * starts the requested syncs, and reports their end to the core.
  *
  * <p>Threading: the consensus duty cycle.
  */

@@ -23,7 +23,7 @@ final class SessionOwners implements SessionGuard {
     private final NanoClock clock;
     /** A leader that is cut off steps down within this time. */
     private final long stepDownNs;
-    /** The highest unknown session id that a client has used, and since when. */
+    /** The highest unknown session id that a client has used. The next field has the time of its first use. */
     private long unknownId;
 
     private long unknownSinceNs;
@@ -76,15 +76,16 @@ final class SessionOwners implements SessionGuard {
             return users.mayUse(sessionId, user) ? Decision.YES : Decision.NO;
         }
         if (tls == TlsMode.OFF) {
-            // This node gives no session an owner, and accepts anyone as a member.
+            // Without TLS, this node gives no session an owner, and cannot authenticate members either.
             return Decision.YES;
         }
         return sessionId > log.lastIndex() && isGuess(sessionId) ? Decision.NO : Decision.LATER;
     }
 
     /**
-     * Returns whether the client has only guessed a session id that is after the end of the log. Another user may soon get a session with
-     * it. But the id may also come from a newer leader, and then its session must not end. So it is a guess only if this node stays leader.
+     * Returns whether a session id after the end of the log must be rejected. The client may have guessed the id, and another user may soon
+     * get a session with it. But the id may also come from a newer leader, and that session must not end. So the id is rejected only if
+     * this node stays leader for some time.
      */
     private boolean isGuess(final long sessionId) {
         final long nowNs = clock.nanoTime();

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The duty cycle moves commands in batches. So it reports a stage for all commands up to an index. This costs one comparison if nothing
  * has changed, and otherwise one call of the clock and one store per sample. A disabled recorder costs one branch per stage and cycle.
  *
- * <p>It also passes each progress to {@link ProgressTimes}, which is always enabled and needs no samples.
+ * <p>It also reports each stage to {@link ProgressTimes}, which is always enabled and needs no samples.
  *
  * <pre>
  *   samples by number, index / every:
@@ -133,8 +133,9 @@ final class StageRecorder {
         }
         final long nowNs = clock.nanoTime();
         final long endNumber = numberAfter(untilIndex);
-        // Finished samples may be in the process of being written. Only entries that a group of one sends to learners
-        // are reported so late.
+        // Finished samples may be in the process of being written. Such a late report happens only if a single voter
+        // sends entries to
+        // learners.
         long number = Math.max(numberAfter(reachedIndex[stage.ordinal()]), finished.getPlain());
         for (; number < endNumber; number++) {
             final int offset = offsetOf(number);

@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Measures how old the state of this node is.
  *
- * <p>If the node has applied everything that its leader has committed, its state is new. Otherwise it notes the commit index of the leader.
- * When it has applied the entries up to this index, its state is as old as the note, and the node notes the next index. While it knows no
- * leader, the state gets older.
+ * <p>If the node has applied everything that its leader has committed, its state is new. Otherwise it records the commit index of the
+ * leader and the current time. When it has applied the entries up to this index, the age of its state counts from the recorded time. The
+ * node then records the next index. While it knows no leader, the state gets older.
  *
  * <p>A node needs some ticks to notice that its leader is gone, and a paused process has no ticks. So after a pause, it may consider a very old
  * state new. {@link #provenNs} waits for these ticks.
@@ -20,7 +20,7 @@ final class StateAge {
     /** Last time at which the state contained everything that was committed. Before the first one, the start of the node. */
     private final AtomicLong currentAtNs;
 
-    /** The same, except that it stays as it is for some ticks after a pause. */
+    /** Like {@link #currentAtNs}, but not updated for some ticks after a pause. */
     private final AtomicLong provenAtNs = new AtomicLong(NONE);
 
     private final long pauseNs;

@@ -135,7 +135,7 @@ final class StateComparison implements StateHashHandler {
         other.equalIndex = index;
     }
 
-    /** A node that was removed from the cluster may keep its state. */
+    /** Returns whether a current member has a different state. A removed node is ignored. */
     private boolean isDifferent(final Replica other) {
         return other.differentIndex != 0 && raft.membership().contains(other.nodeId);
     }

@@ -5,7 +5,7 @@ import io.balsa.node.snapshot.SnapshotWork;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The work on the replicated state, as the duty cycle sees it: entries are applied, queries are executed, and snapshots are taken and installed.
+ * Does the duty cycle's work on the replicated state. It applies entries, executes queries, and takes and installs snapshots.
  *
  * <p>This work has a time limit. If cycles were longer than a tick, heartbeats would be late, and a leader would notice too late that its lease
  * has ended.

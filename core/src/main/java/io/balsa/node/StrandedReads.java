@@ -21,7 +21,7 @@ final class StrandedReads {
     private long appendsWithoutRoom;
     private int ticks;
 
-    /** @param patienceTicks number of ticks in which a leader confirms reads, unless there is a problem */
+    /** @param patienceTicks maximum number of ticks that a healthy leader needs to confirm reads */
     StrandedReads(final WaitingReads reads, final NetworkCounters counters, final int patienceTicks) {
         this.reads = reads;
         this.counters = counters;

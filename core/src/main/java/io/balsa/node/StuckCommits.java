@@ -10,8 +10,9 @@ import io.balsa.consensus.quorum.VoteResult;
  * Detects a leader that cannot commit although a majority answers it. The other nodes then store none of its entries, for example because
  * their disks are full.
  *
- * <p>Then another node should lead, reject writes because of its full disk, and answer queries. This node could not do that in a later term.
- * A leader answers queries only after it has committed an entry of its own term, and the others have no space for the entries before it.
+ * <p>One of these nodes should then be leader: it can reject writes because of its full disk, and still answer queries. This node could not
+ * answer queries in a later term. A leader answers queries only after it has committed an entry of its own term, and the others have no
+ * space for the entries before it.
  *
  * <p>So the next leader must have exactly those entries that a majority stores. With fewer entries, it gets too few votes. With more, it
  * cannot commit them either. A normal election would often choose an unsuitable node, so this node asks a suitable one to take over.

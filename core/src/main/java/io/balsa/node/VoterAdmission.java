@@ -39,7 +39,7 @@ final class VoterAdmission {
     private final long term;
     private final long startIndex;
 
-    /** Whether the log contains an entry of this change. The change must then not end half-way because of a temporary problem. */
+    /** Whether the log contains an entry of this change. If so, a temporary problem must not abort the change. */
     private boolean hasBegun;
 
     private int admittedVoters;

@@ -4,7 +4,8 @@ import io.balsa.apply.ReadQueue;
 import io.balsa.node.snapshot.SnapshotRequests;
 
 /**
- * Everything that waits until the core has confirmed a read index: queries, requests for a snapshot, and the proof that the state is new.
+ * Holds all requests that wait until the core confirms a read index: queries, requests for a snapshot, and the request of
+ * {@link StateProof}.
  *
  * <p>Threading: the consensus duty cycle.
  */

@@ -33,7 +33,7 @@ final class Zones {
         return ownZone;
     }
 
-    /** @param zone 0 for none */
+    /** @param zone number of the zone, 0 for none */
     void set(final int nodeId, final int zone) {
         if (zone == 0) {
             zoneById.remove(nodeId);

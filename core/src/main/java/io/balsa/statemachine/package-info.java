@@ -1,11 +1,11 @@
 /**
- * What a service implements, and what it gets from its node.
+ * The interfaces that a service implements, and those that its node provides to it.
  *
  * <p>A service is a {@link io.balsa.statemachine.StateMachine}. It reads commands from a {@link io.balsa.statemachine.CommittedCommand} and
  * writes responses to a {@link io.balsa.statemachine.ResponseWriter}. All nodes apply the same commands in the same order, each one exactly
  * once. A {@link io.balsa.statemachine.StateSnapshot} saves the state, so that the node can delete old log entries.
  *
- * <p>Two interfaces add more, and a state machine may implement both:
+ * <p>Two interfaces add further features, and a state machine may implement both:
  *
  * <ul>
  *   <li>A {@link io.balsa.statemachine.TimedStateMachine} gets a time that is the same on all nodes, and {@link io.balsa.statemachine.Timers}.
@@ -21,8 +21,8 @@
  * the same commands, so the whole cluster would stop.
  *
  * <p>So a state machine must report a lack of memory earlier. The leader calls {@code StateMachine.canTake} and rejects commands that would
- * make the state larger, while queries and deletions continue. If a node has less memory than its leader, {@code StateMemory} uses more
- * memory than its limit.
+ * make the state larger, while queries and deletions continue. A follower may have less memory than its leader. {@code StateMemory} then
+ * exceeds the limit, so that the follower can still apply the command.
  *
  * <h2>Buffers in snapshots</h2>
  *

@@ -42,7 +42,7 @@ public final class TlsRecord {
 
     /**
      * Returns whether the first two bytes of a connection begin a TLS handshake. In a plain connection, these bytes are the length of the
-     * first message. The two bytes of a handshake would mean 790 bytes, and the first message is always shorter.
+     * first message. Read as a length, the bytes of a handshake give 790, and the first plain message is always shorter than that.
      *
      * @param first the two bytes as a big-endian number
      */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. It never blocks.
  */
 final class TlsSocket extends SocketChannel implements TlsChannel {
-    /** More than a plain client or node sends before it waits for an answer. */
+    /** Upper limit for the bytes that a plain client or node sends before it waits for an answer. */
     private static final int PLAIN_GREETING_BYTES = 1024;
 
     private final TlsSockets sockets;
@@ -180,7 +180,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         isBusy = true;
         HandshakeThread.run(() -> {
             try {
-                // The owner may have given up. If many clients connect at once, the others must not wait for this one.
+                // The owner may have given up. Then skip the step, so that other clients do not wait for it.
                 if (isOpen()) {
                     step.run();
                 }

@@ -29,7 +29,7 @@ class ClientRefusalTest {
 
             assertThat(client.whyNotSent())
                     .contains(cluster.address(1) + " refused: too many client connections")
-                    .contains(cluster.address(3) + " does not lead, and knows of leader 1");
+                    .contains(cluster.address(3) + " is not the leader, and knows leader 1");
         }
     }
 

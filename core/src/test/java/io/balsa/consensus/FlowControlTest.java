@@ -207,7 +207,7 @@ class FlowControlTest {
 
         assertThatThrownBy(leader::drain)
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessage("more was taken than was offered: taken=9, commitIndex=2");
+                .hasMessage("more entries were taken than were offered: taken=9, commitIndex=2");
     }
 
     // ---- ahead of the leader's own disk

@@ -36,7 +36,7 @@ class SnapshotTest {
 
         assertThatThrownBy(() -> leader.raft().onCompacted(3))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessage("what was not applied must stay in the log: index=3, appliedIndex<=2");
+                .hasMessage("entries that are not applied must stay in the log: index=3, appliedIndex<=2");
     }
 
     // ---- offers from the leader

@@ -186,7 +186,7 @@ class LogDamageTest {
         damaged.damage(segment(6), 0, disk.contentOf(segment(3)));
 
         assertThat(outcome(damaged, "six"))
-                .contains("damaged", segment(5).toString(), "found=zeroes, and a segment behind");
+                .contains("damaged", segment(5).toString(), "found=zeroes, and a segment after it");
     }
 
     @Test

@@ -42,7 +42,7 @@ public final class TextTables {
         return Integer.getInteger("versus.columns", Integer.MAX_VALUE);
     }
 
-    /** Returns how many columns name a row: the first one, and those with text right after it. */
+    /** Returns the number of columns that identify a row: the first column, and the text columns that directly follow it. */
     private static int nameCount(final Table table) {
         int count = Math.min(1, table.columnCount());
         while (count < table.columnCount() && table.isLeftAligned(count)) {

@@ -18,9 +18,9 @@ package io.balsa.consensus.membership;
  * <p>Each member has a <em>slot</em>, which is its position among all members sorted by id. Other classes store a value per member in an
  * array by slot. The halves of the quorum are bit masks of slots, so there are at most {@value #MAX_MEMBERS} members.
  *
- * <p>A witness makes a quorum cheaper: two full copies and a witness survive the loss of any one node. The votes and acknowledgements of a
- * witness count like those of other voters, because both depend only on index and term. So elections and commits are as safe as without
- * witnesses, if two conditions hold:
+ * <p>A witness saves storage: two full copies and a witness survive the loss of any one node. The votes and acknowledgements of a witness
+ * count like those of other voters, because both depend only on index and term. So elections and commits are as safe as without witnesses,
+ * if two conditions hold:
  *
  * <ul>
  *   <li>Each majority contains a voter that stores payloads. Otherwise committed payloads might not exist anywhere. So at most half of the
@@ -93,10 +93,10 @@ public final class Membership {
     /**
      * Returns a membership with the given sets of node ids. Ids start at 1, and each set may be in any order.
      *
-     * @param outgoingVoters empty if the membership is not joint
+     * @param outgoingVoters ids of the outgoing voters; empty if the membership is not joint
      * @param learners nodes that are not in any set of voters
      * @param learnersNext outgoing voters that are not in {@code voters}; empty if the membership is not joint
-     * @param autoLeave false if the membership is not joint
+     * @param autoLeave whether the leader ends the joint membership by itself; false if the membership is not joint
      * @throws IllegalArgumentException if the sets are not a valid membership
      */
     public static Membership of(

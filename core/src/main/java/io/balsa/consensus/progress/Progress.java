@@ -175,7 +175,7 @@ public final class Progress {
 
     /**
      * Returns whether an append is needed only to send the new commit index. A lost message does not matter here, because every append
-     * contains the commit index, and one is sent after each end of the pipeline.
+     * contains the commit index. An append is also sent whenever the leader leaves the state {@link ProgressState#REPLICATE}.
      */
     private boolean canBumpCommit(final long commitIndex) {
         return state == ProgressState.REPLICATE && commitIndex > sentCommitIndex && sentCommitIndex < nextIndex - 1;
@@ -270,8 +270,8 @@ public final class Progress {
     }
 
     /**
-     * Handles a member that reports lost entries without their number. From now on, only new acknowledgements count. The leader continues
-     * at the same position, because the member may have lost only a few entries.
+     * Handles the report of a member that it has lost entries, but does not know how many. From now on, only new acknowledgements count.
+     * The leader continues at the same position, because the member may have lost only a few entries.
      */
     public void onForgotten() {
         matchIndex = 0;
@@ -283,7 +283,7 @@ public final class Progress {
         }
     }
 
-    /** Handles the answer to a heartbeat. If appends were lost, the answer to one more append shows it. */
+    /** Handles the answer to a heartbeat. The leader may then send one more append. Its answer shows whether earlier appends were lost. */
     public void onHeartbeatAnswered(final long lastIndex) {
         if (state == ProgressState.PROBE || matchIndex < lastIndex) {
             appendOwed = true;

@@ -6,8 +6,8 @@ import io.balsa.consensus.membership.Membership;
  * The quorum of a {@link Membership}. It is a majority of the voters. In a joint membership, a majority of the outgoing voters is needed,
  * too (Raft paper, section 6).
  *
- * <p>If the membership is not joint, the outgoing half is empty and agrees to everything, so both cases use the same code. Learners do not
- * count in any half.
+ * <p>If the membership is not joint, the outgoing half is empty. An empty half always counts as agreeing, so both cases use the same code.
+ * Learners do not count in any half.
  *
  * <p>Arrays contain one value per slot. The slot is the position of a member in the order of {@link Membership#memberAt}.
  *

@@ -3,8 +3,8 @@ package io.balsa.consensus.quorum;
 /**
  * The majority of one set of voters, which is more than half of them (Raft paper, sections 5.2 and 5.3).
  *
- * <p>A set without voters agrees to everything. It is used as the second half of a {@link JointQuorum} outside joint memberships. A cluster
- * always has voters, because {@link io.balsa.consensus.membership.MembershipChanger} never removes all of them.
+ * <p>An empty set of voters always counts as agreeing. It is used as the second half of a {@link JointQuorum} outside joint memberships. A
+ * cluster always has voters, because {@link io.balsa.consensus.membership.MembershipChanger} never removes all of them.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */

@@ -7,8 +7,9 @@ import io.balsa.consensus.membership.Membership;
  * or a data centre, does not lose committed entries. This condition is checked in addition to a majority.
  *
  * <p>Voters without a zone and witnesses, which store no payloads, do not count. If the voters of one half of the membership are in fewer
- * than two zones, there is no condition for that half. Such a condition could never be met. But if the membership
- * {@linkplain Membership#needsTwoZones needs two zones}, nothing is committed then. So a leader need not know the zones of absent members.
+ * than two zones, there is no condition for that half. Such a condition could never be met. The exception is a membership that
+ * {@linkplain Membership#needsTwoZones needs two zones}: it commits nothing in this case. So the rule is safe even if the leader does not
+ * know the zones of disconnected members.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */

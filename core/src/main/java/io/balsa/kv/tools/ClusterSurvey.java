@@ -22,8 +22,8 @@ final class ClusterSurvey {
     /**
      * A node that was asked.
      *
-     * @param nodeId 0 if unknown
-     * @param report null if the node does not answer
+     * @param nodeId id of the node, 0 if unknown
+     * @param report status of the node; null if the node does not answer
      * @param process null if the node is not in the folder of the command
      */
     record Node(
@@ -58,7 +58,7 @@ final class ClusterSurvey {
      * Asks the nodes one after the other.
      *
      * @param clusterId required cluster id, 0 for any
-     * @param timeout for each node
+     * @param timeout time limit for each node
      */
     static ClusterSurvey of(final List<String> addresses, final long clusterId, final Duration timeout) {
         final ClusterSurvey survey = new ClusterSurvey(timeout);

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
  *   FOLDER/node-4/              see {@link NodeProcess}
  * </pre>
  *
- * <p>The settings of the node are the only description of the cluster here, so the operator can change all of them. Commands use
- * those of the last start, so they can still stop a node whose settings have changed or contain a mistake.
+ * <p>The settings of the node are the only description of the cluster here, so the operator can change all of them. Commands use the
+ * settings of the last start. So they can still stop the node if its settings have changed or contain a mistake.
  */
 final class JoinedNode extends ClusterFolder {
     private static final String FILE = "joined.properties";

@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints who has changed a key, oldest change first.
+ * Prints the changes of a key with their users, oldest change first.
  *
  * <p>Threading: one owner.
  */

@@ -99,8 +99,8 @@ final class TopCommand implements Callable<Integer> {
         /**
          * Creates a node without reports.
          *
-         * @param nodeId 0 if unknown
-         * @param clusterId 0 for any
+         * @param nodeId id of the node, 0 if unknown
+         * @param clusterId required cluster id, 0 for any
          */
         WatchedNode(final int nodeId, final String address, final long clusterId) {
             this.nodeId = nodeId;

@@ -1,5 +1,5 @@
 /**
- * Where a node reports its rare events: the event log, and the JDK's Flight Recorder. The texts are in {@code NodeEvents} and
+ * Reports the rare events of a node to the event log and to the JDK's Flight Recorder. The texts are in {@code NodeEvents} and
  * {@code SnapshotEvents}.
  */
 @NullMarked

@@ -6,7 +6,8 @@ import java.io.IOException;
 import org.agrona.concurrent.Agent;
 
 /**
- * Deletes all snapshots except the newest when the log or a new snapshot has no room. The log entries between them are then not needed either.
+ * If the log or a new snapshot has no room, this class deletes all snapshots except the newest. The log entries between them are then not
+ * needed either.
  *
  * <p>Threading: the consensus duty cycle calls {@link #giveUp}, and the snapshot thread {@link #doWork}, which may block for the disk.
  */

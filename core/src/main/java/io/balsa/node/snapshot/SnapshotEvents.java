@@ -7,7 +7,7 @@ import io.balsa.node.events.FlightEvents;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotId;
 
-/** Writes what happens to snapshots to the event log, and the most important events also to the Flight Recorder. */
+/** Writes events about snapshots to the event log. The most important ones also go to the Flight Recorder. */
 final class SnapshotEvents {
     private SnapshotEvents() {}
 

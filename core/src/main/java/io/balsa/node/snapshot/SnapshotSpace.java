@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * Leaves space on the disk for the next snapshot. Otherwise, the log would use that space, and could never become shorter again.
  *
  * <ul>
- *   <li>The next snapshot is due before the log has used the space. It grows by at most as many bytes as the log since the previous one. Half of
- *       the space is for the entries that arrive while the snapshot is written.
+ *   <li>The next snapshot is due before the log has used the space. The node assumes that a snapshot exceeds the previous one by at most
+ *       the length of the log between them. Half of the space is for the entries that arrive while the snapshot is written.
  *   <li>If the log grows faster, or if other programs use the space, the log gets no new file, except its second one.
  * </ul>
  *
- * <p>The log may use the whole space if a snapshot of the same length has never fitted since the last one. The space of the
- * log entries before the last snapshot counts as free, because the node deletes them if necessary.
+ * <p>Since the last snapshot, the disk may never have had room for another one of the same length. In that case, no space is reserved. The
+ * space of the log entries before the last snapshot counts as free, because the node deletes them if necessary.
  *
  * <p>Threading: the snapshot thread reads the free space, because some file systems are slow to report it. Any thread may call the other
  * methods.
@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotSpace implements Agent {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     /**
-     * On a nearly full disk, the log still grows by the length of the last snapshot divided by this number. Otherwise, the node would write
-     * snapshots all the time.
+     * The minimum length of the log between two snapshots is the length of the last snapshot divided by this number. This matters on a
+     * nearly full disk. Otherwise, the node would write snapshots all the time.
      */
     private static final int LEAST_PART = 4;
-    /** The next snapshot can always exceed the last one by that length divided by this number, plus a log segment. */
+    /** The space for the growth of the next snapshot is the length of the last one divided by this number, but at least one log segment. */
     private static final int GROWTH_PART = 8;
 
     private final SnapshotStore store;
@@ -104,7 +104,7 @@ final class SnapshotSpace implements Agent {
         return "snapshot-space";
     }
 
-    /** Always returns 0, because no thread waits for more work. */
+    /** Reads the free space. Always returns 0, because this creates no further work. */
     @Override
     public int doWork() {
         writtenBytes = writer.writtenBytes();

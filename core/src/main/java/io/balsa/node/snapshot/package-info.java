@@ -1,5 +1,5 @@
 /**
- * Decides when a node takes a snapshot, from whom it gets one, and to whom it sends one. {@code io.balsa.snapshot} contains the files.
+ * Decides when a node takes a snapshot, and transfers snapshots between nodes and to clients. {@code io.balsa.snapshot} contains the files.
  *
  * <p>{@link io.balsa.node.snapshot.SnapshotWork} connects the parts. A separate thread writes, sends, receives and loads snapshots:
  *
@@ -15,13 +15,13 @@
  *                     <---- parts ----------
  * </pre>
  *
- * <p><b>When.</b> Each member takes its snapshots at different indexes than the others. The consensus thread only creates a view of the state,
- * which is cheap. The node keeps the log after its oldest snapshot.
+ * <p><b>Taking.</b> Each member takes its snapshots at different indexes than the others. The consensus thread only creates a view of the
+ * state, which is cheap. The node keeps the log after its oldest snapshot.
  *
- * <p><b>From whom.</b> The leader offers a snapshot to a follower that needs deleted entries. The follower requests the parts, from any member that
- * has the file. It applies no entries while the state is loaded.
+ * <p><b>Receiving.</b> The leader offers a snapshot to a follower that needs deleted entries. The follower requests the parts, from any
+ * member that has the file. It applies no entries while the state is loaded.
  *
- * <p><b>To whom.</b> Besides members, a client can request a snapshot that includes all earlier acknowledged commands
+ * <p><b>Sending.</b> Besides members, a client can request a snapshot that includes all earlier acknowledged commands
  * ({@link io.balsa.node.snapshot.SnapshotRequests}). This is a backup.
  */
 @NullMarked
