@@ -47,6 +47,12 @@ final class TransportPair implements AutoCloseable {
     private final PeerPublisher requests;
     private final PeerPublisher replies;
 
+    /**
+     * The time of the transports. It stops when they are connected: a comparison pauses this process, and after a long pause they would close
+     * the silent connection and lose a message.
+     */
+    private long nowNs;
+
     TransportPair(final boolean tcp, final int payloadBytes, final int batch) throws IOException {
         selects = tcp;
         this.batch = batch;
@@ -75,8 +81,9 @@ final class TransportPair implements AutoCloseable {
         replies = new PeerPublisher(follower, log.log(), 0, maxAppendBytes);
         final long startNs = System.nanoTime();
         while (!leader.isConnected(FOLLOWER) || !follower.isConnected(LEADER)) {
+            nowNs = System.nanoTime();
             step();
-            if (System.nanoTime() - startNs > PATIENCE_NS) {
+            if (nowNs - startNs > PATIENCE_NS) {
                 throw new IOException("the two nodes do not connect: seconds=10");
             }
         }
@@ -124,7 +131,6 @@ final class TransportPair implements AutoCloseable {
         if (selects) {
             selector.selectNow(dispatch);
         }
-        final long nowNs = System.nanoTime();
         leader.doWork(nowNs);
         follower.doWork(nowNs);
     }
@@ -154,7 +160,7 @@ final class TransportPair implements AutoCloseable {
 
         @Override
         public void onPeerDisconnected(final int peerId) {
-            // If the connection is lost, the benchmark never ends, and JMH stops it.
+            throw new IllegalStateException("the connection was lost, so no answer will arrive: peer=" + peerId);
         }
     }
 }
