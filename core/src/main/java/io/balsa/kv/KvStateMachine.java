@@ -1,5 +1,6 @@
 package io.balsa.kv;
 
+import io.balsa.codec.BufferAccess;
 import io.balsa.kv.store.HistoryLimits;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.kv.store.StoreHash;
@@ -33,10 +34,10 @@ import org.jspecify.annotations.Nullable;
  * stops the node.
  */
 public final class KvStateMachine implements TimedStateMachine {
-    private final KvRequest request = new KvRequest();
+    private final KvRequest request;
     private final StoreRoom room;
     private @Nullable Timers timers;
-    private KvParts parts = new KvParts(request, null);
+    private KvParts parts;
     private volatile LongConsumer revisionListener = revision -> {};
     private volatile long publishedRevision = RevisionStore.FIRST_REVISION;
     private volatile long publishedCompactedRevision = RevisionStore.NEVER_COMPACTED;
@@ -47,7 +48,10 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     KvStateMachine(final StoreRoom room) {
+        BufferAccess.check();
         this.room = room;
+        request = new KvRequest();
+        parts = new KvParts(request, null);
     }
 
     @Override

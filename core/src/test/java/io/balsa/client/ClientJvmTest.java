@@ -2,18 +2,22 @@ package io.balsa.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.kv.KvStateMachine;
 import io.balsa.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests clients in JVMs with missing or unusual options. */
 class ClientJvmTest {
-    @Test
-    void shouldNameTheFlagWhenTheJvmRunsWithoutIt() throws Exception {
-        final List<String> command = ChildJvm.command(List.of(), ClientJvmTest.class, "127.0.0.1:1");
+    @ParameterizedTest
+    @ValueSource(classes = {ClientJvmTest.class, NewStore.class})
+    void shouldNameTheFlagWhenTheJvmRunsWithoutIt(final Class<?> program) throws Exception {
+        final List<String> command = ChildJvm.command(List.of(), program, "127.0.0.1:1");
         command.removeIf(argument -> argument.startsWith("--add-opens"));
         command.removeIf(argument -> argument.startsWith("java.base/"));
 
@@ -49,6 +53,15 @@ class ClientJvmTest {
             System.out.println("connected: " + client);
         } catch (final RuntimeException e) {
             System.out.println(e);
+        }
+    }
+
+    /** Creates a store, as an application does before it starts its node. */
+    static final class NewStore {
+        private NewStore() {}
+
+        public static void main(final String[] arguments) {
+            new KvStateMachine().close();
         }
     }
 }
