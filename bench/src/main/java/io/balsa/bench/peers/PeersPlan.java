@@ -24,11 +24,8 @@ public record PeersPlan(
         int rounds,
         List<PeerLoad> loads,
         double seconds) {
-    /** Length of the first warm-up. In this time, the JVM compiles most of the code. */
-    private static final double FIRST_WARMUP_SECONDS = 12;
-
-    /** The same for loads on a store, which run much more code. */
-    private static final double FIRST_STORE_WARMUP_SECONDS = 20;
+    /** How long all loads together run before the first measurement. On two cores, the JVMs of three nodes compile for about this long. */
+    static final double FIRST_WARMUP_SECONDS = 20;
 
     static final double WARMUP_SECONDS = 1.5;
 
@@ -46,11 +43,6 @@ public record PeersPlan(
         return systems.get(0);
     }
 
-    /** Returns how long all loads together run before the first measurement. */
-    double firstWarmupSeconds() {
-        return loads.get(0).store() == null ? FIRST_WARMUP_SECONDS : FIRST_STORE_WARMUP_SECONDS;
-    }
-
     /** Returns the approximate duration of one system in one round. */
     double trialSeconds() {
         final double writingSeconds =
@@ -62,7 +54,7 @@ public record PeersPlan(
         return writingSeconds
                 + keys / KEYS_PER_SECOND
                 + START_SECONDS
-                + firstWarmupSeconds()
+                + FIRST_WARMUP_SECONDS
                 + loads.size() * (WARMUP_SECONDS + seconds);
     }
 

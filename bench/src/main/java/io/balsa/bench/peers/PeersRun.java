@@ -110,7 +110,7 @@ public final class PeersRun {
                         plan.clients(),
                         plan.durable(),
                         plan.loads(),
-                        plan.firstWarmupSeconds(),
+                        PeersPlan.FIRST_WARMUP_SECONDS,
                         PeersPlan.WARMUP_SECONDS,
                         plan.seconds(),
                         folders.data(key).toString(),

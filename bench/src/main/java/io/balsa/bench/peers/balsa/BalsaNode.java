@@ -30,6 +30,12 @@ final class BalsaNode {
         if (setup.equalElections()) {
             final long ticks = PeerSetup.ELECTION_TIMEOUT_MS / NodeSetting.TICK_MS.defaultValue();
             config.set(NodeSetting.ELECTION_TICKS, ticks).set(NodeSetting.HEARTBEAT_TICKS, ticks / 10);
+            // A recovery must read and apply the whole log.
+            config.set(NodeSetting.SNAPSHOT_ENTRIES, 0);
+        } else {
+            // A short log reuses its files, as a node does after its first gigabytes with the default settings.
+            config.set(NodeSetting.SNAPSHOT_LOG_BYTES, NodeSetting.SEGMENT_BYTES.defaultValue())
+                    .set(NodeSetting.LOG_TAIL_ENTRIES, 0);
         }
         final RaftNode raft = RaftNode.launch(config.build(), new CountingMachine());
         raft.awaitStop();

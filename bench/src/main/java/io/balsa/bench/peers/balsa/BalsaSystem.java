@@ -5,7 +5,7 @@ import io.balsa.bench.peers.system.PeerSetup;
 import io.balsa.bench.peers.system.PeerSystem;
 import java.util.List;
 
-/** Balsa with its default settings. */
+/** Balsa with its default settings, except for a shorter log. */
 public final class BalsaSystem implements PeerSystem {
     /** Its name on the command line. */
     public static final String NAME = "balsa";

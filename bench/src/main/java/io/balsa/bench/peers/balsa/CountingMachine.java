@@ -1,9 +1,14 @@
 package io.balsa.bench.peers.balsa;
 
+import io.balsa.snapshot.SnapshotSink;
+import io.balsa.snapshot.SnapshotSource;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.StateSnapshot;
+import java.io.IOException;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** Counts commands, and answers with the first 8 bytes of the command and the count. */
 final class CountingMachine implements StateMachine {
@@ -24,5 +29,30 @@ final class CountingMachine implements StateMachine {
     }
 
     @Override
+    public StateSnapshot beginSnapshot() {
+        return new Count(count);
+    }
+
+    @Override
+    public void loadSnapshot(final SnapshotSource source) {
+        final UnsafeBuffer bytes = new UnsafeBuffer(new byte[Long.BYTES]);
+        source.read(bytes, 0, Long.BYTES);
+        count = bytes.getLong(0);
+    }
+
+    @Override
     public void close() {}
+
+    private record Count(long value) implements StateSnapshot {
+        @Override
+        public boolean write(final SnapshotSink sink) throws IOException {
+            final UnsafeBuffer bytes = new UnsafeBuffer(new byte[Long.BYTES]);
+            bytes.putLong(0, value);
+            sink.write(bytes, 0, Long.BYTES);
+            return false;
+        }
+
+        @Override
+        public void close() {}
+    }
 }
