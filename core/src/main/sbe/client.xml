@@ -90,6 +90,7 @@
                         description="A new node is a learner; with node id 0, the leader chooses an unused id, also for a repeated request">4</validValue>
             <validValue name="REQUIRE_ZONES" description="Commits need voters in two zones; the node id is ignored">5</validValue>
             <validValue name="LIFT_ZONES" description="Commits need only a majority; the node id is ignored">6</validValue>
+            <validValue name="ADD_WITNESS" description="The node is a voter that stores no data; it must run as a witness">7</validValue>
         </enum>
     </types>
 
@@ -205,6 +206,7 @@
         <field name="differentStateIndex" id="39" type="int64" description="First index at which they differed, 0 for none"/>
         <field name="zone" id="50" type="int32" description="Zone of the node, 0 for none; older releases end the block before this field"/>
         <field name="needsTwoZones" id="51" type="int32" description="1 if commits need two zones at appliedIndex, 0 if not"/>
+        <field name="witness" id="52" type="int32" description="1 if the node runs as a witness, 0 if not; older releases end the block before this field"/>
         <data name="dataDirectory" id="27" type="text"/>
     </sbe:message>
 

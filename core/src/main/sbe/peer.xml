@@ -15,12 +15,13 @@
       4   hashes of the state
       5   addresses that members announce
       6   zones of the members; also the rule that commits need two zones (entry.xml)
+      7   witnesses, which need no message: see IndexReport
 
   Each message of the Raft algorithm starts with the id of its Raft group, at offset 0 of the block. The length of each block,
   and of everything before it, is a multiple of 8 bytes. So the entries after a block are aligned.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
-                   package="io.balsa.codec.sbe.peer" id="1001" version="6" semanticVersion="6.0"
+                   package="io.balsa.codec.sbe.peer" id="1001" version="7" semanticVersion="7.0"
                    description="Messages between the members of a cluster" byteOrder="littleEndian">
     <types>
         <composite name="messageHeader" description="Type of the message that follows, and the length of its block">
@@ -87,7 +88,7 @@
                  description="First message in each direction, repeated from time to time: how much of the log each node has had">
         <field name="groupId" id="1" type="int32" description="Id of the Raft group"/>
         <field name="commandVersion" id="4" type="int32"
-               description="Newest command version that the sender can apply; 0 from older releases"/>
+               description="Newest command version that the sender can apply; 0 from older releases, 65535 from a witness"/>
         <field name="heldIndex" id="2" type="int64" offset="8"
                description="Last index up to which the sender's log is durable and committed"/>
         <field name="rememberedIndex" id="3" type="int64"

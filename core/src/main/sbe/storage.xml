@@ -25,7 +25,8 @@
         <type name="ClassName" primitiveType="char" length="256" characterEncoding="US-ASCII" description="Name of a Java class"/>
     </types>
     <sbe:message name="NodeIdentity" id="1" description="Content of the file node.id, which names the node that owns the data directory">
-        <field name="formatVersion" id="1" type="int32" description="Format version of the whole data directory"/>
+        <field name="formatVersion" id="1" type="int32"
+               description="Format version of the whole data directory. Bit 14 is set for a witness, so older releases reject the directory"/>
         <field name="nodeId" id="2" type="int32" description="Node id, from 1"/>
         <field name="clusterId" id="3" type="int64" description="Cluster of the node"/>
         <field name="incarnation" id="4" type="int64" description="Random number, created with the directory"/>
@@ -62,7 +63,7 @@
     </sbe:message>
     <sbe:message name="SnapshotHead" id="5" description="Start of a snapshot; describes the part of the log that the snapshot replaces">
         <field name="formatVersion" id="1" type="uint16"
-               description="Format version of the whole snapshot. The highest bit is set if commits need two zones, so older releases reject the snapshot"/>
+               description="Format version of the whole snapshot. Bit 15 is set if commits need two zones, bit 14 for a witness. Older releases reject both"/>
         <field name="commandVersion" id="14" type="uint16"
                description="Command version at lastIndex. The first release reads both versions as one number, so it rejects a snapshot whose command version is not 0"/>
         <field name="nodeId" id="2" type="int32" description="Node that created the snapshot; other nodes can have copies"/>

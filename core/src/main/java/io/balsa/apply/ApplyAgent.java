@@ -239,15 +239,17 @@ public final class ApplyAgent implements Agent {
                     + ", appliedIndex=" + appliedIndex.getPlain());
         }
         try {
-            version.restore(head.commandVersion());
-            sessionCalls.onRestored();
-            SessionImage.load(snapshot, sessions, events, clock);
-            eventSender.onRestored();
-            sessions.limitResponses(head.maxResponseBytes());
-            stateMachine.loadSnapshot(snapshot);
-            if (snapshot.remaining() > 0) {
-                throw new IllegalStateException(
-                        "the state machine did not read all bytes: remaining=" + snapshot.remaining());
+            if (WitnessMachine.needsState(stateMachine, head)) {
+                version.restore(head.commandVersion());
+                sessionCalls.onRestored();
+                SessionImage.load(snapshot, sessions, events, clock);
+                eventSender.onRestored();
+                sessions.limitResponses(head.maxResponseBytes());
+                stateMachine.loadSnapshot(snapshot);
+                if (snapshot.remaining() > 0) {
+                    throw new IllegalStateException(
+                            "the state machine did not read all bytes: remaining=" + snapshot.remaining());
+                }
             }
             placed = false;
             isInEntry = false;
@@ -422,6 +424,7 @@ public final class ApplyAgent implements Agent {
                         return;
                     }
                 }
+                case EntryType.WITHHELD -> WitnessMachine.skipEntry(stateMachine);
                 default -> throw new UnknownVersionException("entry of a type that this version does not know");
             }
             hasChanged |= sessionCalls.takeCalled();

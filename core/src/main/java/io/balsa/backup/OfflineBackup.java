@@ -27,16 +27,26 @@ public final class OfflineBackup {
     private final Disk disk;
     private final LongConsumer progress;
     private final List<RemainingNode> nodes;
+    /** The first node that is no witness. */
+    private final RemainingNode best;
+
     private final RemainingLog log;
 
     private OfflineBackup(final Disk disk, final LongConsumer progress, final List<RemainingNode> nodes) {
         this.disk = disk;
         this.progress = progress;
         this.nodes = nodes;
+        final List<RemainingNode> full =
+                nodes.stream().filter(node -> !node.isWitness()).toList();
+        if (full.isEmpty()) {
+            throw new IllegalArgumentException("nothing to back up: a witness stores no data: directory="
+                    + nodes.get(0).directory() + "; also name the directory of a full node");
+        }
+        best = full.get(0);
         log = new RemainingLog(
                 disk,
-                nodes.stream().flatMap(node -> node.snapshots().stream()).toList(),
-                nodes.stream()
+                full.stream().flatMap(node -> node.snapshots().stream()).toList(),
+                full.stream()
                         .flatMap(node -> LogSalvage.runsOf(disk, node.directory(), progress).stream())
                         .toList());
     }
@@ -68,6 +78,11 @@ public final class OfflineBackup {
     /** Returns the index of the last entry that the directories can restore together, 0 for none. */
     public long lastIndex() {
         return log.lastIndex();
+    }
+
+    /** Returns the term of the entry at {@link #lastIndex}. If a witness has a later one, entries are missing that may have been acknowledged. */
+    public long lastTerm() {
+        return log.lastTerm();
     }
 
     /**
@@ -116,7 +131,7 @@ public final class OfflineBackup {
         final LogReplay replay = begin(stateMachines, lastIndex, lastMs);
         try {
             apply(replay, Math.min(lastIndex, log.lastIndex()), lastMs);
-            return new ReplayedState(disk, replay, nodes.get(0).identity(), progress);
+            return new ReplayedState(disk, replay, best.identity(), progress);
         } catch (final RuntimeException | Error e) {
             replay.close();
             throw e;
@@ -156,7 +171,7 @@ public final class OfflineBackup {
         }
         if (replay.appliedIndex() == 0) {
             throw new IllegalArgumentException("nothing to back up: the log is empty, or lacks the snapshot before"
-                    + " it: directory=" + nodes.get(0).directory());
+                    + " it: directory=" + best.directory());
         }
     }
 }

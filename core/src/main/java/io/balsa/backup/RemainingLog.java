@@ -74,7 +74,7 @@ final class RemainingLog {
         return chain.isEmpty() ? newest.index() : chain.get(chain.size() - 1).lastIndex();
     }
 
-    private long lastTerm() {
+    long lastTerm() {
         return chain.isEmpty() ? newest.term() : chain.get(chain.size() - 1).lastTerm();
     }
 

@@ -23,7 +23,7 @@ import java.util.function.LongConsumer;
  * the best parts of all nodes.
  *
  * <p>The order is that of elections: the higher term of the last entry wins, then the higher index. So if a majority of the members has
- * remained, the first one has all acknowledged entries.
+ * remained, the first one has all acknowledged entries. If it is a witness, it has only their indexes and terms.
  *
  * @param directory the data directory
  * @param identity the node that owns it
@@ -33,6 +33,7 @@ import java.util.function.LongConsumer;
  * @param lastIndex index of the last entry that snapshots and log contain, 0 if there is none
  * @param lastTerm term of that entry
  * @param highestIndex highest index that this node or another member has had, as far as the directory shows
+ * @param isWitness whether the node is a witness. Its snapshots and entries contain no data, and only show what is missing
  */
 public record RemainingNode(
         Path directory,
@@ -42,7 +43,8 @@ public record RemainingNode(
         long firstIndex,
         long lastIndex,
         long lastTerm,
-        long highestIndex)
+        long highestIndex,
+        boolean isWitness)
         implements Comparable<RemainingNode> {
     private static final Comparator<RemainingNode> ORDER = Comparator.comparingLong(RemainingNode::lastTerm)
             .thenComparingLong(RemainingNode::lastIndex)
@@ -84,7 +86,8 @@ public record RemainingNode(
                 (isContinued ? log.baseIndex() : newest.index()) + 1,
                 last.index(),
                 last.term(),
-                Math.max(ownIndex, DirectoryInspector.othersIndex(disk, directory)));
+                Math.max(ownIndex, DirectoryInspector.othersIndex(disk, directory)),
+                found.isOfWitness());
     }
 
     /** Returns the nodes in the order of this class, or throws if their logs do not belong together. */

@@ -9,7 +9,7 @@ import org.agrona.DirectBuffer;
  * Changes the members or the leader of a running cluster. It sends the request to the current leader and waits until the change has taken
  * effect.
  *
- * <p>A new node gets its id and settings from {@link #join}. Start it, and then {@linkplain #send send} {@code ADD_VOTER}. The leader lets
+ * <p>A new node gets its id and settings from {@link #join}. Start it, and then {@linkplain #send send} {@code ADD_VOTER}, or {@code ADD_WITNESS} for a node with the setting {@code witness}. The leader lets
  * the node vote once it has caught up. If that takes longer than the request timeout, repeat the request later.
  *
  * <p>A request describes the state to reach, so it is safe to repeat. The client repeats it if the leader changes meanwhile.

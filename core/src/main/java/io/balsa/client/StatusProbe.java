@@ -393,7 +393,8 @@ public final class StatusProbe implements AutoCloseable {
                                 reply.differentStates(), reply.equalStateIndex(), reply.differentStateIndex())
                         : StateDifference.NONE,
                 hasZone ? reply.zone() : 0,
-                hasZone && reply.needsTwoZones() != 0);
+                hasZone && reply.needsTwoZones() != 0,
+                holds(blockLength, StatusReplyDecoder.witnessEncodingOffset(), Integer.BYTES) && reply.witness() != 0);
     }
 
     private static TimeDistribution times(

@@ -46,6 +46,7 @@ import io.balsa.monitoring.TimeDistribution;
  * @param stateDifference members whose state differs from that of the node
  * @param zone zone of the node, 0 for none
  * @param needsTwoZones whether commits need voters in two zones, as far as the node has applied the log
+ * @param isWitness whether the node runs as a witness. It then has no state, and its command versions have no meaning
  */
 public record StatusReport(
         long clusterId,
@@ -85,8 +86,9 @@ public record StatusReport(
         long stateAgeNs,
         StateDifference stateDifference,
         int zone,
-        boolean needsTwoZones) {
-    /** Creates a report that has no log origin, command versions, times, state differences or zones. */
+        boolean needsTwoZones,
+        boolean isWitness) {
+    /** Creates a report that has no log origin, command versions, times, state differences or zones, of a node that is no witness. */
     public StatusReport(
             final long clusterId,
             final int nodeId,
@@ -155,6 +157,7 @@ public record StatusReport(
                 -1,
                 StateDifference.NONE,
                 0,
+                false,
                 false);
     }
 }

@@ -30,6 +30,12 @@ public final class EntryType {
      */
     public static final int TIME = 7;
 
+    /**
+     * Stands for an entry of another type in the log of a witness. It has that entry's index and term, and no payload. Any other node stops
+     * at it.
+     */
+    public static final int WITHHELD = 8;
+
     private EntryType() {}
 
     /** Returns the name of a type, for messages and tools. */
@@ -42,6 +48,7 @@ public final class EntryType {
             case SESSION_CLOSE -> "SESSION_CLOSE";
             case VERSION -> "VERSION";
             case TIME -> "TIME";
+            case WITHHELD -> "WITHHELD";
             default -> "UNKNOWN(" + type + ")";
         };
     }

@@ -96,8 +96,8 @@ public interface RaftOutput {
     /**
      * Replicates entries of one term (paper, 5.3).
      *
-     * <p>A {@link io.balsa.consensus.membership.Membership#isWitness witness} receives index, term and type of each entry. It receives only
-     * the payloads of membership entries, which it applies like other members.
+     * <p>A {@link io.balsa.consensus.membership.Membership#isWitness witness} needs only index and term of each entry, and the payloads of
+     * membership entries, which it applies like other members.
      *
      * @param prevIndex index before the first entry
      * @param prevTerm term of the entry at {@code prevIndex}

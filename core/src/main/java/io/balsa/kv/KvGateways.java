@@ -1,5 +1,6 @@
 package io.balsa.kv;
 
+import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,8 +55,16 @@ public final class KvGateways implements AutoCloseable {
         return taken;
     }
 
-    /** Starts the gateways of a node. */
+    /**
+     * Starts the gateways of a node.
+     *
+     * @throws IllegalArgumentException if one cannot start, or if the node is a witness and has settings for any
+     */
     public void start(final RaftNode node, final KvStateMachine store) {
+        if (!settings.isEmpty() && node.config().isOn(NodeSetting.WITNESS)) {
+            throw new IllegalArgumentException("a witness has no data for the clients of a gateway: settings="
+                    + settings.values().iterator().next().stringPropertyNames() + "; remove them");
+        }
         settings.forEach((gateway, own) -> running.add(gateway.start(node, store, own)));
     }
 

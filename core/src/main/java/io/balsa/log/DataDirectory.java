@@ -1,20 +1,12 @@
 package io.balsa.log;
 
-import io.balsa.codec.StoredRecord;
-import io.balsa.codec.sbe.storage.MessageHeaderDecoder;
-import io.balsa.codec.sbe.storage.MessageHeaderEncoder;
-import io.balsa.codec.sbe.storage.NodeIdentityDecoder;
-import io.balsa.codec.sbe.storage.NodeIdentityEncoder;
 import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
-import io.balsa.disk.DiskFile;
 import io.balsa.disk.DiskFullException;
 import io.balsa.disk.DiskLock;
 import io.balsa.disk.DiskLockedException;
 import io.balsa.disk.StorageException;
-import io.balsa.disk.StorageFormat;
 import io.balsa.disk.StorageIdentity;
-import io.balsa.disk.WholeFile;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -29,7 +21,7 @@ import org.agrona.CloseHelper;
  *
  * <pre>
  *   LOCK             locked while a process uses the directory; holds its process id
- *   node.id          NodeIdentity: cluster id, node id, incarnation, format version, with whom the cluster began
+ *   node.id          the owner, whether it is a witness, and the first members, see {@link IdentityFile}
  *   hard-state       term and vote, see {@link HardStateFile}
  *   catch-up         after a loss the index up to which the node must hold entries again before it votes, else 0
  *   membership       up to which index a membership took effect, see {@link IndexMark}
@@ -49,7 +41,6 @@ import org.agrona.CloseHelper;
  */
 public final class DataDirectory implements AutoCloseable {
     private static final String LOCK_FILE = "LOCK";
-    private static final String IDENTITY_FILE = "node.id";
     private static final String HARD_STATE_FILE = "hard-state";
     private static final String PEERS_FILE = "peers";
     private static final String LOG_DIRECTORY = Damage.LOG_DIRECTORY;
@@ -139,6 +130,27 @@ public final class DataDirectory implements AutoCloseable {
     /** Returns the directory. */
     public Path path() {
         return path;
+    }
+
+    /**
+     * Durably marks the directory as that of a witness, or of a full node. The mark is final once the node has voted or stored an entry. The
+     * log must not be open.
+     *
+     * @throws StorageException if the directory has the other mark, and it is final
+     */
+    public void useAsWitness(final boolean isWitness) {
+        try {
+            final IdentityFile stored = IdentityFile.read(disk, path);
+            if (stored.isWitness() == isWitness) {
+                return;
+            }
+            if (DirectoryOwner.hasPromised(disk, path, identity, config)) {
+                throw DirectoryOwner.otherKind(path, stored.isWitness());
+            }
+            new IdentityFile(identity, true, stored.firstMembers(), isWitness).write(disk, path);
+        } catch (final IOException e) {
+            throw unusable(path, e);
+        }
     }
 
     /** Opens the hard state, which the caller closes. */
@@ -279,14 +291,14 @@ public final class DataDirectory implements AutoCloseable {
 
     /** Returns the identity of the node that owns a directory, without locking the directory. */
     static StorageIdentity identityOf(final Disk disk, final Path dataDirectory) {
-        final Path file = dataDirectory.resolve(IDENTITY_FILE);
+        final Path file = IdentityFile.pathIn(dataDirectory);
         try {
             if (!disk.exists(file)) {
                 refuseLeftovers(disk, dataDirectory, file);
                 throw new StorageException("not the data directory of a node: path=" + dataDirectory + ", expected="
                         + file + ", found=nothing; name the directory that holds node.id");
             }
-            final Stored stored = read(disk, file);
+            final IdentityFile stored = IdentityFile.read(disk, dataDirectory);
             if (!stored.complete()) {
                 throw new StorageException("data directory was never completed and holds nothing yet: path="
                         + dataDirectory + "; start the node, which completes it");
@@ -360,9 +372,9 @@ public final class DataDirectory implements AutoCloseable {
             final int[] firstMembers,
             final LogConfig config)
             throws IOException {
-        final Path file = path.resolve(IDENTITY_FILE);
+        final Path file = IdentityFile.pathIn(path);
         if (disk.exists(file)) {
-            final Stored stored = read(disk, file);
+            final IdentityFile stored = IdentityFile.read(disk, path);
             final boolean isOwner = DirectoryOwner.isSame(asked, stored.identity());
             if (isOwner && stored.complete()) {
                 settleFirstMembers(disk, path, stored, firstMembers, config);
@@ -384,7 +396,11 @@ public final class DataDirectory implements AutoCloseable {
      * still empty, the list may be corrected.
      */
     private static void settleFirstMembers(
-            final Disk disk, final Path path, final Stored stored, final int[] firstMembers, final LogConfig config)
+            final Disk disk,
+            final Path path,
+            final IdentityFile stored,
+            final int[] firstMembers,
+            final LogConfig config)
             throws IOException {
         if (firstMembers.length == 0 || Arrays.equals(firstMembers, stored.firstMembers())) {
             return;
@@ -395,7 +411,7 @@ public final class DataDirectory implements AutoCloseable {
                     + ", now first.members=" + text(firstMembers) + "; set first.members=" + began
                     + " on every node, and let others join by a membership change");
         }
-        write(disk, path, new Stored(stored.identity(), true, firstMembers));
+        new IdentityFile(stored.identity(), true, firstMembers, stored.isWitness()).write(disk, path);
     }
 
     private static String text(final int[] nodeIds) {
@@ -417,7 +433,7 @@ public final class DataDirectory implements AutoCloseable {
             final int[] firstMembers,
             final LogConfig config)
             throws IOException {
-        write(disk, path, new Stored(identity, false, firstMembers));
+        new IdentityFile(identity, false, firstMembers, false).write(disk, path);
         for (final Path old : List.of(OriginMark.pathIn(path), path.resolve(PEERS_FILE))) {
             if (disk.exists(old)) {
                 disk.delete(old);
@@ -428,7 +444,7 @@ public final class DataDirectory implements AutoCloseable {
         IndexMark.MEMBERSHIP.create(disk, path, identity);
         SegmentedLog.create(disk, path.resolve(LOG_DIRECTORY), identity, config);
         disk.syncDirectory(path);
-        write(disk, path, new Stored(identity, true, firstMembers));
+        new IdentityFile(identity, true, firstMembers, false).write(disk, path);
     }
 
     /**
@@ -439,52 +455,4 @@ public final class DataDirectory implements AutoCloseable {
         disk.syncDirectory(path);
         disk.syncWayTo(path);
     }
-
-    private static void write(final Disk disk, final Path path, final Stored stored) throws IOException {
-        final StoredRecord record = new StoredRecord();
-        final NodeIdentityEncoder encoder = new NodeIdentityEncoder()
-                .wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, new MessageHeaderEncoder())
-                .formatVersion(StorageFormat.VERSION)
-                .nodeId(stored.identity().nodeId())
-                .clusterId(stored.identity().clusterId())
-                .incarnation(stored.identity().incarnation())
-                .complete(stored.complete() ? 1 : 0);
-        final NodeIdentityEncoder.FirstMembersEncoder members = encoder.firstMembersCount(stored.firstMembers().length);
-        for (final int memberId : stored.firstMembers()) {
-            members.next().memberId(memberId);
-        }
-        record.seal(encoder.encodedLength());
-        WholeFile.replace(disk, path.resolve(IDENTITY_FILE), file -> file.write(0, record.bytes()));
-    }
-
-    private static Stored read(final Disk disk, final Path path) throws IOException {
-        final StoredRecord record = new StoredRecord();
-        try (DiskFile file = disk.openToRead(path)) {
-            if (file.size() != StoredRecord.LENGTH) {
-                throw Damage.at(
-                        path, file.size(), "a file of " + StoredRecord.LENGTH + " bytes", file.size() + " bytes");
-            }
-            file.read(0, record.bytes());
-        }
-        final MessageHeaderDecoder header = new MessageHeaderDecoder();
-        if (!record.holds(NodeIdentityDecoder.TEMPLATE_ID, header)) {
-            throw Damage.at(path, 0, "the identity of a node", "bytes that fail its checksum");
-        }
-        final NodeIdentityDecoder decoder =
-                new NodeIdentityDecoder().wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header);
-        StorageFormat.check(path, decoder.formatVersion());
-        final StorageIdentity identity =
-                new StorageIdentity(decoder.clusterId(), decoder.nodeId(), decoder.incarnation());
-        final boolean complete = decoder.complete() != 0;
-        // An older release wrote no members. The block is then followed by zero bytes, which decode as an empty list.
-        final NodeIdentityDecoder.FirstMembersDecoder members = decoder.firstMembers();
-        final int[] firstMembers = new int[members.count()];
-        for (int i = 0; i < firstMembers.length; i++) {
-            firstMembers[i] = members.next().memberId();
-        }
-        return new Stored(identity, complete, firstMembers);
-    }
-
-    /** Content of node.id. */
-    private record Stored(StorageIdentity identity, boolean complete, int[] firstMembers) {}
 }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param path the directory
  * @param identity the node that owns the directory
+ * @param isOfWitness whether that node is a witness, whose log and snapshots contain no data
  * @param hardState the slots of the hard state; a damaged one is null. Empty if the file cannot be read at all
  * @param hardStateDamage why the node cannot start with its hard state, or null
  * @param mustCatchUpTo index that the node must reach again before it votes, 0 for none
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record DirectoryInspection(
         Path path,
         StorageIdentity identity,
+        boolean isOfWitness,
         List<@Nullable HardStateSlot> hardState,
         @Nullable String hardStateDamage,
         long mustCatchUpTo,

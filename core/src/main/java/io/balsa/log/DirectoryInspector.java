@@ -26,6 +26,15 @@ public final class DirectoryInspector {
         return DataDirectory.identityOf(disk, directory);
     }
 
+    /** Returns whether a data directory belongs to a witness. Its log and its snapshots then contain no data. */
+    public static boolean isOfWitness(final Disk disk, final Path directory) {
+        try {
+            return IdentityFile.read(disk, directory).isWitness();
+        } catch (final IOException e) {
+            throw StorageException.of("data directory cannot be used", directory, e);
+        }
+    }
+
     /** Returns the stored origin of the log in a data directory, or {@link Origin#NONE}. */
     public static Origin originOf(final Disk disk, final Path directory) {
         return OriginMark.read(disk, directory, DataDirectory.identityOf(disk, directory))
@@ -78,6 +87,7 @@ public final class DirectoryInspector {
         return new DirectoryInspection(
                 directory,
                 identity,
+                isOfWitness(disk, directory),
                 slots,
                 hardStateDamage,
                 mustCatchUpTo,

@@ -29,6 +29,14 @@ final class DirectoryOwner {
                         + "; name another directory or correct the cluster id");
     }
 
+    /** Returns the exception for a directory of a witness that a full node would use, or the reverse. */
+    static StorageException otherKind(final Path path, final boolean isOfWitness) {
+        return new StorageException((isOfWitness
+                        ? "data directory belongs to a witness, and contains no data: path=" + path + "; set witness=1"
+                        : "data directory belongs to a full node: path=" + path + "; remove the setting witness")
+                + ", or remove this member and add a new one, with another id and an empty directory");
+    }
+
     /**
      * Returns whether a node has voted or stored an entry in a directory. If not, another node may use the directory: probably the first
      * start had a wrong node id or cluster id.

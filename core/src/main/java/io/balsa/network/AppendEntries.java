@@ -69,6 +69,18 @@ final class AppendEntries {
         return frameOffset == end ? null : "bytes follow the last entry";
     }
 
+    /** Uses a copy of the frames without payloads. The frames must have been checked. */
+    void replaceWith(final WitnessEntries copies) {
+        length = copies.copy(buffer, offset, length).remaining();
+        buffer = copies.buffer();
+        offset = 0;
+    }
+
+    /** Returns the length of all frames in bytes. */
+    int length() {
+        return length;
+    }
+
     /** Returns the offset of the frame that is {@code count} frames after the first. The frames must have been checked. */
     int offsetAfter(final int count) {
         int frameOffset = offset;

@@ -26,12 +26,20 @@ final class AppendMessages {
     private final LogRange held = new LogRange();
     private final AppendRequestDecoder request = new AppendRequestDecoder();
 
+    /** Null unless this node is a witness. */
+    private @Nullable WitnessEntries witnessEntries;
+
     AppendMessages(
             final RaftInput raft, final OriginRules origins, final LogStore log, final NetworkCounters counters) {
         this.raft = raft;
         this.origins = origins;
         this.log = log;
         this.counters = counters;
+    }
+
+    /** From now on, writes entries in the form for a witness. */
+    void storeNoPayloads() {
+        witnessEntries = new WitnessEntries();
     }
 
     /** Returns a description of the error, or null. */
@@ -65,9 +73,12 @@ final class AppendMessages {
         if (fault != null) {
             return fault;
         }
+        if (witnessEntries != null) {
+            entries.replaceWith(witnessEntries);
+        }
         // There is always space for empty entries. Only leaders write them, and several can arrive at once.
         final boolean hasRoom =
-                length - headLength <= entryCount * EntryFrame.alignedLength(0) || log.canTake(length - headLength);
+                entries.length() <= entryCount * EntryFrame.alignedLength(0) || log.canTake(entries.length());
         final int takenCount = hasRoom ? entryCount : heldCount(prevIndex, entriesTerm, entryCount);
         if (takenCount < entryCount) {
             // These entries count as lost. The leader sends them again, and there may be space by then.

@@ -7,6 +7,9 @@ package io.balsa.network;
  * <p>Threading: the transport's thread.
  */
 public interface IndexReportHandler {
+    /** The command version that a witness reports. It is above all real ones, because a witness applies no commands and so accepts any. */
+    int WITNESS = 65_535;
+
     /** A connection to a peer is ready. Messages that are sent now arrive before all others. */
     void onPeerConnected(int peerId);
 
@@ -15,7 +18,7 @@ public interface IndexReportHandler {
      *
      * @param heldIndex up to this index, the peer has the log on disk and knows that it is committed
      * @param rememberedIndex the highest {@code heldIndex} that the peer has ever received from this node, 0 for none
-     * @param commandVersion the newest command version that the peer accepts
+     * @param commandVersion the newest command version that the peer accepts, or {@link #WITNESS}
      */
     void onIndexReport(int from, long heldIndex, long rememberedIndex, int commandVersion);
 

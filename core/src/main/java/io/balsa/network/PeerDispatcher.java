@@ -130,6 +130,11 @@ public final class PeerDispatcher implements FrameHandler {
         this.counters = counters;
     }
 
+    /** Makes this node a witness: it removes the payloads of entries before it stores them. Called before the first message. */
+    public void storeNoPayloads() {
+        appends.storeNoPayloads();
+    }
+
     @Override
     public void onPeerConnected(final int peerId) {
         checksumOf(peerId);

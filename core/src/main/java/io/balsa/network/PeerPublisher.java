@@ -16,6 +16,8 @@ import io.balsa.codec.sbe.peer.ZoneEncoder;
 import io.balsa.consensus.Taken;
 import io.balsa.log.LogRange;
 import io.balsa.log.LogStore;
+import java.nio.ByteBuffer;
+import java.util.function.IntPredicate;
 
 /**
  * Encodes the messages of a Raft group and gives them to the {@link Transport}.
@@ -24,7 +26,7 @@ import io.balsa.log.LogStore;
  * this interface needs only the other methods.
  *
  * <p>An append request consists of a new head and of the entries' bytes, exactly as the log stores them. The transport sends both with one
- * write. Entries are never encoded again, so they keep the leader's checksums.
+ * write. Entries are never encoded again, so they keep the leader's checksums. Only a witness gets others, see {@link WitnessEntries}.
  *
  * <p>Threading: the thread that calls the transport. Ownership: all buffers belong to this object or to the log, and no caller gets them.
  * Allocates nothing after construction.
@@ -51,6 +53,9 @@ public class PeerPublisher {
     private final IndexReportEncoder indexReport = new IndexReportEncoder();
     private final StateHashEncoder stateHash = new StateHashEncoder();
     private final ZoneEncoder zone = new ZoneEncoder();
+    private final WitnessEntries witnessEntries = new WitnessEntries();
+
+    private IntPredicate isWitness = peerId -> false;
 
     /**
      * Creates the publisher of a group.
@@ -76,6 +81,11 @@ public class PeerPublisher {
      */
     public static int maxMessageLength(final int maxAppendBytes, final int maxPayloadLength) {
         return PeerMessage.maxAppendLength(maxAppendBytes, maxPayloadLength);
+    }
+
+    /** Sends no payloads to some peers. The predicate must be true only for a peer that has reported to be a witness, on its current connection. */
+    public void withholdPayloadsFrom(final IntPredicate witnesses) {
+        isWitness = witnesses;
     }
 
     /** See {@link io.balsa.consensus.RaftOutput#sendVoteRequest}. */
@@ -155,7 +165,9 @@ public class PeerPublisher {
         if (sentCount == 0) {
             return sender.send(peerId) ? Taken.of(0, 0) : Taken.NOTHING;
         }
-        return sender.send(peerId, range.bytes()) ? Taken.of(sentCount, range.length()) : Taken.NOTHING;
+        final ByteBuffer entries = isWitness.test(peerId) ? witnessEntries.toSend(range) : range.bytes();
+        final int length = entries.remaining();
+        return sender.send(peerId, entries) ? Taken.of(sentCount, length) : Taken.NOTHING;
     }
 
     /** Answers an append; see {@link io.balsa.consensus.RaftOutput#sendAppendReply}. */

@@ -1,6 +1,7 @@
 package io.balsa.network;
 
 import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
+import io.balsa.consensus.membership.Membership;
 
 /**
  * The range of protocol versions that a node supports. The schema {@code peer.xml} defines the versions. Two nodes use the newest version
@@ -33,6 +34,9 @@ public record ProtocolVersions(int oldest, int newest) {
     public static final int ANNOUNCEMENTS = 5;
     /** From this version on, nodes report their zones, and read the rule that commits need two zones from the log and from snapshots. */
     public static final int ZONES = 6;
+    /** From this version on, a leader recognizes witnesses, and follows the rules for changes of a membership that has some. */
+    public static final int WITNESSES = 7;
+
     /** The versions that this release supports. */
     public static final ProtocolVersions SPOKEN = new ProtocolVersions(FIRST, MessageHeaderDecoder.SCHEMA_VERSION);
 
@@ -43,6 +47,14 @@ public record ProtocolVersions(int oldest, int newest) {
      */
     public static ProtocolVersions upTo(final int newest) {
         return newest == NONE ? SPOKEN : new ProtocolVersions(SPOKEN.oldest, newest);
+    }
+
+    /** Returns the oldest version with which a node can follow the rules of a membership. */
+    public static int neededFor(final Membership membership) {
+        if (membership.witnessMask() != 0) {
+            return WITNESSES;
+        }
+        return membership.needsTwoZones() ? ZONES : FIRST;
     }
 
     /** Returns the newest version that both support, or {@link #NONE}. */

@@ -50,10 +50,11 @@ final class AdminRequests {
             final LogStore log,
             final AddressExchange addresses,
             final IntPredicate isConnected,
-            final IntPredicate isTooOld) {
+            final IntPredicate isTooOld,
+            final WitnessRule witnessRule) {
         nodeId = config.nodeId();
         this.raft = raft;
-        memberships = new MembershipRequests(config, raft, log, addresses::members, isConnected, isTooOld);
+        memberships = new MembershipRequests(config, raft, log, addresses::members, isConnected, isTooOld, witnessRule);
         newcomers = new Newcomers(config, raft.status(), addresses);
     }
 

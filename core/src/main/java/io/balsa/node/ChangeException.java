@@ -29,8 +29,16 @@ public final class ChangeException extends RuntimeException {
         return switch (refusal) {
             case Refusal.NOT_A_VOTER -> "; choose one of the voters";
             case Refusal.NO_VOTERS -> "; add another voter first";
+            case Refusal.WITNESS -> "; a witness never leads, and no member changes between witness and full node";
+            case Refusal.TOO_MANY_WITNESSES -> "; add a full node first, or remove a witness";
             default -> "";
         };
+    }
+
+    /** The change was rejected. The details end with what to do. */
+    static ChangeException explained(final String what, final int nodeId, final int refusal, final String details) {
+        return new ChangeException(
+                what + " refused: nodeId=" + nodeId + ", reason=" + Refusal.name(refusal) + ", " + details, refusal);
     }
 
     /** The change was rejected because a new voter is not connected. */

@@ -109,12 +109,13 @@ final class ChangeRequests {
     }
 
     private CompletableFuture<?> begin(final int operation, final int targetId) {
-        final boolean isKnown = operation <= ClusterOperation.LIFT_ZONES.value();
+        final boolean isKnown = operation <= ClusterOperation.ADD_WITNESS.value();
         try {
             return switch (isKnown ? ClusterOperation.get((short) operation) : ClusterOperation.NULL_VAL) {
                 case LEAD -> adminRequests.transferLeadership(targetId);
                 case ADD_LEARNER -> addLearner(targetId);
                 case ADD_VOTER -> change(Operation.ADD_VOTER, targetId);
+                case ADD_WITNESS -> change(Operation.ADD_WITNESS, targetId);
                 case REMOVE -> remove(targetId);
                 case JOIN -> adminRequests.join(targetId);
                 case REQUIRE_ZONES -> adminRequests.changeMembership(MembershipChange.twoZones(true));
@@ -130,7 +131,8 @@ final class ChangeRequests {
 
     /** Adds a learner. An existing voter stays a voter, so a node is not demoted if it is added again. */
     private CompletableFuture<?> addLearner(final int targetId) {
-        return change(raft.membership().isVoter(targetId) ? Operation.ADD_VOTER : Operation.ADD_LEARNER, targetId);
+        final Operation asVoter = raft.membership().isWitness(targetId) ? Operation.ADD_WITNESS : Operation.ADD_VOTER;
+        return change(raft.membership().isVoter(targetId) ? asVoter : Operation.ADD_LEARNER, targetId);
     }
 
     /**

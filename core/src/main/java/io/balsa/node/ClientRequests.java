@@ -2,6 +2,7 @@ package io.balsa.node;
 
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ReadQueue;
+import io.balsa.apply.WitnessMachine;
 import io.balsa.client.EgressRing;
 import io.balsa.client.IngressHandler;
 import io.balsa.client.ResponseStatus;
@@ -39,6 +40,8 @@ final class ClientRequests implements IngressHandler {
                             + " or have all nodes run the new release without peer.version")
                     .getBytes(StandardCharsets.UTF_8));
 
+    private static final UnsafeBuffer NO_STATE =
+            new UnsafeBuffer(WitnessMachine.NO_STATE.getBytes(StandardCharsets.UTF_8));
     private static final UnsafeBuffer TOO_OLD = new UnsafeBuffer(ReadQueue.TOO_OLD.getBytes(StandardCharsets.UTF_8));
 
     private static final int RESPONSE_LIMIT_OFFSET =
@@ -213,6 +216,9 @@ final class ClientRequests implements IngressHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
+        if (proof.isWitness()) {
+            return refuseRead(connectionId, correlationId);
+        }
         if (!closing && proof.covers(maxAgeNs)) {
             return apply.tryAnswer(connectionId, correlationId, buffer, offset, length);
         }
@@ -279,13 +285,13 @@ final class ClientRequests implements IngressHandler {
 
     /** A follower asks its leader to confirm reads (dissertation, 6.4). */
     private boolean canRead() {
-        return !closing && proof.canAsk();
+        return !closing && !proof.isWitness() && proof.canAsk();
     }
 
     private boolean refuseRead(final long connectionId, final long correlationId) {
         final int version = closing ? ProtocolVersions.NONE : transport.version(raft.leaderId());
         final boolean isOldVersion = version != ProtocolVersions.NONE && version < ProtocolVersions.FOLLOWER_READS;
-        final UnsafeBuffer reason = isOldVersion ? OLD_VERSION : EMPTY;
+        final UnsafeBuffer reason = proof.isWitness() ? NO_STATE : isOldVersion ? OLD_VERSION : EMPTY;
         // This is also the answer of a leader that cannot confirm reads: the client then looks for another one.
         final ResponseStatus status = closing ? refusal() : ResponseStatus.NOT_LEADER;
         return egress.offerReply(connectionId, correlationId, status.code(), reason, 0, reason.capacity());

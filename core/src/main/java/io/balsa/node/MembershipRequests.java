@@ -49,6 +49,7 @@ final class MembershipRequests {
     private final IntPredicate isConnected;
     private final IntPredicate isTooOld;
     private final ZoneRule zoneRule;
+    private final WitnessRule witnessRule;
     private final MembershipCodec codec = new MembershipCodec();
     private final List<Change> changes = new ArrayList<>();
     private final List<VoterAdmission> admissions = new ArrayList<>();
@@ -72,7 +73,9 @@ final class MembershipRequests {
             final LogStore log,
             final Supplier<List<Member>> addresses,
             final IntPredicate isConnected,
-            final IntPredicate isTooOld) {
+            final IntPredicate isTooOld,
+            final WitnessRule witnessRule) {
+        this.witnessRule = witnessRule;
         this.addresses = addresses;
         nodeId = config.nodeId();
         this.raft = raft;
@@ -97,10 +100,6 @@ final class MembershipRequests {
         for (int i = 0; i < wanted.operationCount(); i++) {
             final int joiningId = wanted.nodeId(i);
             final Operation operation = wanted.operation(i);
-            if (operation == Operation.ADD_WITNESS) {
-                throw new IllegalArgumentException("a node cannot be a witness, only an embedded core can: nodeId="
-                        + joiningId + "; add it as a voter or as a learner");
-            }
             if (joins(operation)
                     && joiningId != 0
                     && addresses.get().stream().noneMatch(member -> member.nodeId() == joiningId)) {
@@ -220,8 +219,13 @@ final class MembershipRequests {
             admission.done().completeExceptionally(ChangeException.overruled(CHANGE, nodeId));
             return true;
         }
-        final long index = admission.proceed(
-                change -> append(change.liftsZoneRule() ? zoneRule.suspend() : change, admission.startIndex()));
+        final ChangeException objection = raft.isLeader() ? witnessRule.objection(admission.wanted()) : null;
+        if (objection != null) {
+            admission.done().completeExceptionally(objection);
+            return true;
+        }
+        final long index = admission.proceed(change -> append(
+                change.liftsZoneRule() ? zoneRule.suspend() : witnessRule.safeForm(change), admission.startIndex()));
         if (index != 0) {
             onProposed(index, admission);
         }

@@ -281,6 +281,9 @@ public final class NodeConfig {
         if (archiveDirectory != null) {
             checkArchive(archiveDirectory);
         }
+        if (isOn(NodeSetting.WITNESS)) {
+            WitnessRule.checkSettings(this);
+        }
         BufferSizes.complete(numbers);
     }
 

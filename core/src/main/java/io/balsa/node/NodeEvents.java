@@ -84,7 +84,10 @@ final class NodeEvents {
                         ? "if the others have a leader, they removed this node while it was not running: stop it, or"
                                 + " add it again"
                         : "a majority of the voters must be running: start the others, or check the members list and"
-                                + " the network");
+                                + " the network"
+                                + (membership.witnessMask() == 0
+                                        ? ""
+                                        : ". With a witness, the last leader may be needed, too: it may have the only copy of the newest entries"));
     }
 
     static void transferEnded(final int nodeId, final int targetId, final boolean succeeded) {

@@ -3,6 +3,7 @@ package io.balsa.node;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.SessionTable;
+import io.balsa.apply.WitnessMachine;
 import io.balsa.client.ClientPort;
 import io.balsa.client.EgressRing;
 import io.balsa.client.IngressRing;
@@ -75,6 +76,7 @@ final class NodeParts implements AutoCloseable {
     private final int newestCommandVersion;
 
     private final Zones zones;
+    private final WitnessRule witnessRule;
     private final PeerReports reports;
     private final StateComparison states;
     private final Transport transport;
@@ -87,9 +89,10 @@ final class NodeParts implements AutoCloseable {
     private final ConsensusAgent consensusAgent;
     private final List<Metric> metrics;
 
-    private NodeParts(final Environment environment, final NodeConfig config, final StateMachine stateMachine) {
+    private NodeParts(final Environment environment, final NodeConfig config, final StateMachine service) {
         this.config = config;
-        opened.push(stateMachine);
+        final StateMachine stateMachine = isWitness() ? new WitnessMachine() : service;
+        opened.push(service);
         opened.push(environment);
         try {
             dataDirectory = config.dataDirectory().toAbsolutePath().toString().getBytes(StandardCharsets.UTF_8);
@@ -108,8 +111,9 @@ final class NodeParts implements AutoCloseable {
             zones = new Zones(config, raft);
             addressFile = new AddressFile(config, environment.disk(), environment.clock(), recovery.identity());
             addresses = new AddressExchange(config, raft.status(), addressFile, status::onMembers);
-            adminRequests =
-                    new AdminRequests(config, raft, recovery.log(), addresses, this::isConnected, this::isTooOld);
+            witnessRule = newWitnessRule();
+            adminRequests = new AdminRequests(
+                    config, raft, recovery.log(), addresses, this::isConnected, this::isTooOld, witnessRule);
             segmentAgent = new SegmentAgent(recovery.log(), environment.clock());
             syncAgent = new LogSyncAgent(
                     recovery.log(), recovery.hardState(), config.syncPolicy(), environment.clock(), this::onSynced);
@@ -245,6 +249,18 @@ final class NodeParts implements AutoCloseable {
         return resource;
     }
 
+    private WitnessRule newWitnessRule() {
+        return new WitnessRule(
+                config,
+                raft,
+                peerId -> isConnected(peerId) ? transport.version(peerId) : ProtocolVersions.NONE,
+                peerId -> reports.isWitness(peerId));
+    }
+
+    private boolean isWitness() {
+        return config.isOn(NodeSetting.WITNESS);
+    }
+
     private SnapshotWork snapshotWork(final Environment environment, final EgressRing egress) {
         return new SnapshotWork(
                 PartSettings.snapshotPolicy(config),
@@ -315,6 +331,9 @@ final class NodeParts implements AutoCloseable {
         final LogStore log = recovery.log();
         final PeerDispatcher dispatcher = new PeerDispatcher(
                 raft, peerOrigins, log, snapshots.messages(), reports, states, addresses, GROUP_ID, networkCounters);
+        if (isWitness()) {
+            dispatcher.storeNoPayloads();
+        }
         final NodeIdentity identity = new NodeIdentity(
                 config.clusterId(), config.nodeId(), recovery.identity().incarnation());
         return peerOrigins.guard(
@@ -325,7 +344,7 @@ final class NodeParts implements AutoCloseable {
 
     private WaitingReads waitingReads(final Environment environment, final ReadQueue reads) {
         return new WaitingReads(
-                reads, snapshots.requests(), new StateProof(environment.clock(), raft, transport, apply));
+                reads, snapshots.requests(), new StateProof(environment.clock(), raft, transport, apply, isWitness()));
     }
 
     private ClientRequests requests(
@@ -356,7 +375,7 @@ final class NodeParts implements AutoCloseable {
         reports.connect(router);
         states.connect(router);
         snapshots.connect(new SnapshotPublisher(transport, GROUP_ID), peerOrigins, zones::update);
-        return new RaftDriver(raft, router, leadership, storage);
+        return new RaftDriver(raft, router, leadership, storage, witnessRule);
     }
 
     private AvailabilityCheck availabilityCheck(final ClientRequests requests, final WaitingReads reads) {
@@ -407,9 +426,8 @@ final class NodeParts implements AutoCloseable {
     }
 
     private boolean isTooOld(final int peerId) {
-        final boolean lacksZones =
-                raft.membership().needsTwoZones() && transport.version(peerId) < ProtocolVersions.ZONES;
-        return isConnected(peerId) && (lacksZones || reports.commandVersionOf(peerId) < apply.commandVersion());
+        final boolean lacksRules = transport.version(peerId) < ProtocolVersions.neededFor(raft.membership());
+        return isConnected(peerId) && (lacksRules || reports.commandVersionOf(peerId) < apply.commandVersion());
     }
 
     /** Called on a thread that syncs the log. */
@@ -457,6 +475,7 @@ final class NodeParts implements AutoCloseable {
                 .connections((int) clientPort.counters().connections())
                 .newestCommandVersion(newestCommandVersion)
                 .zone(zones.own())
+                .witness(isWitness() ? 1 : 0)
                 .syncMode(config.syncPolicy() == SyncPolicy.NEVER ? SyncMode.NEVER : SyncMode.EVERY_BATCH)
                 .putDataDirectory(dataDirectory, 0, dataDirectory.length);
     }

@@ -76,6 +76,7 @@ final class NodeRecovery implements AutoCloseable {
         SegmentedLog log = null;
         PeerIndexFile peerIndexes = null;
         try {
+            directory.useAsWitness(config.isOn(NodeSetting.WITNESS));
             hardState = directory.openHardState();
             if (directory.isShared()) {
                 NodeEvents.directoryShared(config.nodeId(), directory.path());

@@ -25,6 +25,12 @@ public enum NodeSetting {
      * {@link io.balsa.consensus.membership.MembershipChange#twoZones}. 0: the node counts for no zone.
      */
     ZONE("zone", 0, 0, Integer.MAX_VALUE, "number of the data centre or rack of this node, 0 for none"),
+    /**
+     * 1: the node votes and acknowledges entries, but stores no data and never leads. It joins a running cluster, see {@link
+     * io.balsa.consensus.membership.MembershipChange.Operation#ADD_WITNESS}. The setting cannot change later. The node does not use its state
+     * machine, and sends clients to the others.
+     */
+    WITNESS("witness", 0, 0, 1, "1 for a node that votes but stores no data"),
     /** Log segments are created with this length. */
     SEGMENT_BYTES("segment.bytes", 64 << 20, 64 << 10, 1 << 30, "bytes per log segment"),
     /**

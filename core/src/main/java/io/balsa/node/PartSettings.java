@@ -3,6 +3,7 @@ package io.balsa.node;
 import io.balsa.apply.SessionTable;
 import io.balsa.codec.EntryFrame;
 import io.balsa.consensus.RaftConfig;
+import io.balsa.network.IndexReportHandler;
 import io.balsa.network.PeerPublisher;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.SnapshotPublisher;
@@ -31,6 +32,9 @@ final class PartSettings {
 
     /** Returns the newest command version of the node. Releases with an older peer protocol have no command versions. */
     static int newestCommandVersion(final NodeConfig config, final StateMachine stateMachine) {
+        if (config.isOn(NodeSetting.WITNESS)) {
+            return IndexReportHandler.WITNESS;
+        }
         return versions(config).contain(ProtocolVersions.COMMAND_VERSIONS)
                 ? Math.min(stateMachine.commandVersion(), config.getInt(NodeSetting.MAX_COMMAND_VERSION))
                 : 0;
@@ -63,7 +67,8 @@ final class PartSettings {
                 config.get(NodeSetting.SNAPSHOT_WRITE_BYTES),
                 config.isOn(NodeSetting.SNAPSHOT_FROM_FOLLOWERS),
                 electionTimeoutNs(config),
-                config.getInt(NodeSetting.MAX_RESPONSE_BYTES));
+                config.getInt(NodeSetting.MAX_RESPONSE_BYTES),
+                config.isOn(NodeSetting.WITNESS));
     }
 
     static int maxMessageLength(final NodeConfig config) {

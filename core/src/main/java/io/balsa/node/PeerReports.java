@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>the zone of the sender, see {@link Zones}
  *   <li>how much of the log the sender has, which the receiver stores in its {@link PeerIndexes}
  *   <li>how much of the log the receiver has had, so that it can detect a loss before any node asks for its vote: {@link Raft#onRecalled}
- *   <li>the newest command version that the sender can apply, see {@link CommandVersions}
+ *   <li>the newest command version that the sender can apply, see {@link CommandVersions}, or that it is a witness
  * </ul>
  *
  * <p>A node repeats its report once per minimum election timeout if it has more of the log. Zone and command version are not stored, because the
@@ -81,6 +81,7 @@ final class PeerReports implements IndexReportHandler {
     /** Sets the connection to the other nodes. Called before the first duty cycle. */
     void connect(final PeerPublisher newPeers) {
         peers = newPeers;
+        newPeers.withholdPayloadsFrom(this::isWitness);
     }
 
     /** Handles a tick. The log of this node is durable and committed up to the given index. */
@@ -135,6 +136,11 @@ final class PeerReports implements IndexReportHandler {
     /** Returns whether a peer has reported its newest command version on the current connection. */
     boolean hasHeardFrom(final int peerId) {
         return commandVersionOf(peerId) != UNHEARD;
+    }
+
+    /** Returns whether a peer has reported on the current connection that it is a witness. */
+    boolean isWitness(final int peerId) {
+        return commandVersionOf(peerId) == WITNESS;
     }
 
     @Override

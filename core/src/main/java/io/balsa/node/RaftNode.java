@@ -283,7 +283,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      *
      * @return completes on the thread of the duty cycle, with the membership after it has taken effect. If the leader ends a joint
      *     membership by itself, the future completes after that. Otherwise completes with a {@link ChangeException}
-     * @throws IllegalArgumentException if this node has no address for a new node, or if a new node would be a witness. A voter that no
+     * @throws IllegalArgumentException if this node has no address for a new node. A voter that no
      *     member can reach could block all commits, even its own removal
      */
     public CompletableFuture<Membership> changeMembership(final MembershipChange change) {

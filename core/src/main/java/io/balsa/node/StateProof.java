@@ -23,6 +23,7 @@ final class StateProof {
     private final Raft raft;
     private final Transport transport;
     private final ApplyAgent apply;
+    private final boolean isWitness;
 
     /** Whether there was a proof since the start of the node. */
     private boolean isProven;
@@ -37,7 +38,13 @@ final class StateProof {
     /** Whether the current leader has not confirmed reads for a long time. */
     private boolean isOverdue;
 
-    StateProof(final NanoClock clock, final Raft raft, final Transport transport, final ApplyAgent apply) {
+    StateProof(
+            final NanoClock clock,
+            final Raft raft,
+            final Transport transport,
+            final ApplyAgent apply,
+            final boolean isWitness) {
+        this.isWitness = isWitness;
         this.clock = clock;
         this.raft = raft;
         this.transport = transport;
@@ -54,6 +61,11 @@ final class StateProof {
                 && (raft.isLeader()
                         || (transport.version(raft.leaderId()) >= ProtocolVersions.FOLLOWER_READS
                                 && raft.status().mayAnswer()));
+    }
+
+    /** Returns whether this node is a witness, which has no state and must reject all reads. */
+    boolean isWitness() {
+        return isWitness;
     }
 
     /** The leader has not confirmed reads for a long time. The core still asks it, so that this node learns when it can. */

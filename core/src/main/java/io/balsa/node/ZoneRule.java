@@ -49,13 +49,14 @@ final class ZoneRule {
         if (!next.needsTwoZones() || (!change.setsZoneRule() && Arrays.equals(now.voters(), next.voters()))) {
             return true;
         }
-        return (now.needsTwoZones() || members().allMatch(memberId -> zoneOf(memberId) != 0))
-                && hasTwoZones(next.voters())
-                && (!next.isJoint() || hasTwoZones(next.outgoingVoters()));
+        return (now.needsTwoZones() || members().allMatch(memberId -> zoneOf(memberId) != 0 || now.isWitness(memberId)))
+                && hasTwoZones(next, next.voters())
+                && (!next.isJoint() || hasTwoZones(next, next.outgoingVoters()));
     }
 
-    private boolean hasTwoZones(final int[] voters) {
+    private boolean hasTwoZones(final Membership next, final int[] voters) {
         return IntStream.of(voters)
+                        .filter(voterId -> !next.isWitness(voterId))
                         .map(this::zoneOf)
                         .filter(zone -> zone != 0)
                         .distinct()

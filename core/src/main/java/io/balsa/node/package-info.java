@@ -66,6 +66,18 @@
  * ({@code AddressBook}), and store them ({@code AddressFile}). A node without a connection <em>introduces</em> itself: it sends its announcement
  * over a short connection of its own. {@code Newcomers} gives a new node its id.
  *
+ * <h2>Witnesses</h2>
+ *
+ * <p>A witness is a node like any other, with a log that contains no commands and a state machine that has no state:
+ *
+ * <ul>
+ *   <li>It reports its kind with the first message on each connection. {@code WitnessEntries} in {@code io.balsa.network} then removes the payloads.
+ *   <li>It runs a {@link io.balsa.apply.WitnessMachine}, and {@code ClientRequests} rejects all reads.
+ *   <li>Its snapshots have only a head. It takes them as usual, and {@code SnapshotTransfer} requests only the head of an offered one.
+ *   <li>Its directory, its snapshots and its entries are each marked, so that no full node or tool takes them for data.
+ *   <li>{@code WitnessRule} checks its settings, and the membership changes that concern witnesses.
+ * </ul>
+ *
  * <h2>Lost entries</h2>
  *
  * <p>A node may lose entries that it had acknowledged: its log was repaired, or its disk was emptied or replaced by an older state. The core

@@ -34,10 +34,11 @@ public final class SnapshotCopy {
      *
      * @param progress receives the number of bytes of each chunk after it was read
      * @return the description of the snapshot
-     * @throws StorageException if the file is damaged or not a snapshot
+     * @throws StorageException if the file is damaged, or not a snapshot with a state
      */
     public static SnapshotFile verify(final Disk disk, final Path file, final LongConsumer progress) {
         try (SnapshotReader reader = SnapshotReader.open(disk, file)) {
+            requireState(reader);
             reader.verify(progress);
             return reader.file();
         }
@@ -132,6 +133,7 @@ public final class SnapshotCopy {
             final SnapshotHead head,
             final Path to,
             final LongConsumer progress) {
+        requireState(reader);
         requireFree(disk, to);
         final Path unfinished = to.resolveSibling(SnapshotNames.nameOf(to) + UNFINISHED);
         if (disk.isTaken(unfinished)) {
@@ -197,6 +199,13 @@ public final class SnapshotCopy {
         new SnapshotEnd(end.index(), end.term(), end.chunkCount(), written.value(), end.contentLength()).encode(record);
         file.write(position, record.bytes());
         file.force();
+    }
+
+    private static void requireState(final SnapshotReader reader) {
+        if (!reader.head().hasState()) {
+            throw new StorageException("the snapshot of a witness contains no state: file="
+                    + reader.file().path() + "; use one of a full node");
+        }
     }
 
     /** Rejects the path of an existing file for a new backup. */

@@ -30,6 +30,7 @@ import org.agrona.DirectBuffer;
  * @param chunkLength length of all chunks in bytes; only the last chunk can be shorter
  * @param maxResponseBytes limit for responses at that entry in bytes, 0 if the log sets no limit
  * @param commandVersion command version at that entry
+ * @param hasState false for the snapshot of a witness, in which only this head has a meaning
  */
 public record SnapshotHead(
         StorageIdentity writer,
@@ -39,7 +40,8 @@ public record SnapshotHead(
         Membership membership,
         int chunkLength,
         int maxResponseBytes,
-        int commandVersion) {
+        int commandVersion,
+        boolean hasState) {
     /** Length of the head in the file: one sector, all of it covered by a checksum. */
     static final int LENGTH = StoredRecord.LENGTH;
     /** Number of bytes after the message header that the checksum covers: all of them. */
@@ -47,6 +49,9 @@ public record SnapshotHead(
 
     /** Bit in the format version for {@link Membership#needsTwoZones}. In any other place, older releases would ignore it. */
     private static final int TWO_ZONES = 1 << 15;
+
+    /** Bit in the format version for a snapshot without state, for the same reason. */
+    private static final int NO_STATE = 1 << 14;
 
     /** Checks the ranges. */
     public SnapshotHead {
@@ -67,13 +72,26 @@ public record SnapshotHead(
             final long term,
             final Membership membership,
             final int chunkLength) {
-        this(writer, sequence, index, term, membership, chunkLength, 0, 0);
+        this(writer, sequence, index, term, membership, chunkLength, 0, 0, true);
     }
 
     /** Returns a copy with another limit for responses and another command version. */
     public SnapshotHead with(final int newMaxResponseBytes, final int newCommandVersion) {
         return new SnapshotHead(
-                writer, sequence, index, term, membership, chunkLength, newMaxResponseBytes, newCommandVersion);
+                writer,
+                sequence,
+                index,
+                term,
+                membership,
+                chunkLength,
+                newMaxResponseBytes,
+                newCommandVersion,
+                hasState);
+    }
+
+    /** Returns the head of the same snapshot for a witness. */
+    public SnapshotHead withoutState() {
+        return new SnapshotHead(writer, sequence, index, term, membership, chunkLength, 0, 0, false);
     }
 
     /** Writes this head into a record and adds its checksum. */
@@ -81,7 +99,9 @@ public record SnapshotHead(
         record.clear();
         final SnapshotHeadEncoder encoder = new SnapshotHeadEncoder()
                 .wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, new MessageHeaderEncoder())
-                .formatVersion(StorageFormat.VERSION | (membership.needsTwoZones() ? TWO_ZONES : 0))
+                .formatVersion(StorageFormat.VERSION
+                        | (membership.needsTwoZones() ? TWO_ZONES : 0)
+                        | (hasState ? 0 : NO_STATE))
                 .commandVersion(commandVersion)
                 .nodeId(writer.nodeId())
                 .clusterId(writer.clusterId())
@@ -139,7 +159,7 @@ public record SnapshotHead(
         }
         final SnapshotHeadDecoder decoder =
                 new SnapshotHeadDecoder().wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header);
-        StorageFormat.check(file, decoder.formatVersion() & ~TWO_ZONES);
+        StorageFormat.check(file, decoder.formatVersion() & ~(TWO_ZONES | NO_STATE));
         try {
             return new SnapshotHead(
                     new StorageIdentity(decoder.clusterId(), decoder.nodeId(), decoder.incarnation()),
@@ -149,7 +169,8 @@ public record SnapshotHead(
                     membershipOf(decoder),
                     decoder.chunkLength(),
                     header.blockLength() < SnapshotHeadDecoder.BLOCK_LENGTH ? 0 : decoder.maxResponseBytes(),
-                    decoder.commandVersion());
+                    decoder.commandVersion(),
+                    (decoder.formatVersion() & NO_STATE) == 0);
         } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
             throw Damage.at(file, 0, "the head of a snapshot", String.valueOf(e.getMessage()));
         }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
@@ -63,7 +64,7 @@ public final class SnapshotReceiver implements AutoCloseable {
         OTHER_SNAPSHOT,
         /** Rejected, because the bytes are damaged. The caller should request the part again, if possible from another node. */
         DAMAGED,
-        /** Rejected, because the part belongs to another cluster or has an unknown format. */
+        /** Rejected, because the part belongs to another cluster or to a witness, or has an unknown format. */
         FOREIGN,
         /** All parts were valid, but they do not belong to the same snapshot. All parts were deleted, and part 0 is expected. */
         RESTARTED
@@ -264,9 +265,7 @@ public final class SnapshotReceiver implements AutoCloseable {
         write(record.bytes());
         whole.force();
         synchronized (store) {
-            if (store.discardCount() != discardCount) {
-                throw new IOException("the node now follows a log from another start of the cluster");
-            }
+            requireSameLog();
             store.publish(whole.path(), known, shape.fileLength());
         }
         close();
@@ -274,6 +273,26 @@ public final class SnapshotReceiver implements AutoCloseable {
             disk.delete(other);
         }
         return Received.COMPLETE;
+    }
+
+    private void requireSameLog() throws IOException {
+        if (store.discardCount() != discardCount) {
+            throw new IOException("the node now follows a log from another start of the cluster");
+        }
+    }
+
+    /** Ends the transfer for a witness, after part 0 was accepted. Publishes a snapshot with that head and without state. */
+    public void publishHead() throws IOException {
+        final SnapshotHead received = Objects.requireNonNull(head).withoutState();
+        abandon();
+        synchronized (store) {
+            requireSameLog();
+            if (store.isNewer(received.index())) {
+                try (SnapshotWriter writer = store.newWriter(received)) {
+                    writer.publish();
+                }
+            }
+        }
     }
 
     private void giveUp(final IOException reason) throws IOException {
@@ -391,6 +410,7 @@ public final class SnapshotReceiver implements AutoCloseable {
             return false;
         }
         if (found.writer().clusterId() != owner.clusterId()
+                || !found.hasState()
                 || found.index() != snapshot.index()
                 || found.term() != snapshot.term()
                 || found.writer().incarnation() != snapshot.writer()) {

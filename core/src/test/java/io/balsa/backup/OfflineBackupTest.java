@@ -174,6 +174,24 @@ class OfflineBackupTest {
         assertThat(open(node).highestIndex()).isEqualTo(15);
     }
 
+    @Test
+    void shouldTakeNoEntriesFromAWitnessButShowWhatIsMissing() {
+        final Path witness = folder.resolve("node-3");
+        try (DataDirectory directory = openDirectory(witness)) {
+            directory.useAsWitness(true);
+        }
+        append(node, 10, 1);
+        append(witness, 10, 1);
+        append(witness, 5, 2);
+
+        final OfflineBackup backup = open(witness, node);
+
+        assertThat(backup.lastIndex()).isEqualTo(10);
+        assertThat(backup.lastTerm()).isEqualTo(1);
+        assertThat(backup.highestIndex()).isEqualTo(15);
+        assertThatThrownBy(() -> open(witness)).hasMessageContaining("a witness stores no data");
+    }
+
     private DataDirectory openDirectory(final Path path) {
         return DataDirectory.open(disk, path, 42, 1, 0x5eed, SIZES);
     }

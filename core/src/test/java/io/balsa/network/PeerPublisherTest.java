@@ -205,6 +205,37 @@ class PeerPublisherTest {
     }
 
     @Test
+    void shouldSendAWitnessOnlyThePayloadsOfMembershipChanges() {
+        append(50);
+        log.append(2, 8, EntryType.MEMBERSHIP, new UnsafeBuffer(new byte[] {1, 2, 3, 4, 5}), 0, 5);
+        append(40);
+        final int emptyLength = EntryFrame.alignedLength(0);
+        final int keptLength = log.offsetOf(3) - log.offsetOf(2);
+        publisher.withholdPayloadsFrom(peerId -> peerId == TO);
+
+        assertThat(transfer(
+                        p -> p.sendAppendRequest(TO, 9, 0, 0, 8, 3, 0, 0) == Taken.of(3, 2 * emptyLength + keptLength)))
+                .contains("entryCount=3");
+
+        final UnsafeBuffer message = transport.message();
+        assertThat(EntryFrame.type(message, PeerPublisher.MAX_HEAD_LENGTH)).isEqualTo(EntryType.WITHHELD);
+        assertThat(bytes(message, PeerPublisher.MAX_HEAD_LENGTH + emptyLength, keptLength))
+                .isEqualTo(bytes(log.buffer(), log.offsetOf(2), keptLength));
+    }
+
+    @Test
+    void shouldNotHideDamageOfTheLogFromAWitness() {
+        append(50);
+        new UnsafeBuffer(log.buffer()).putByte(log.offsetOf(1) + EntryFrame.HEADER_LENGTH, (byte) 0);
+        publisher.withholdPayloadsFrom(peerId -> true);
+
+        publisher.sendAppendRequest(TO, 9, 0, 0, 8, 1, 0, 0);
+
+        final UnsafeBuffer message = transport.message();
+        assertThat(dispatcher.onFrame(FROM, message, 0, message.capacity())).isFalse();
+    }
+
+    @Test
     void shouldThrowWhenTheAppendLimitIsNotPositive() {
         assertThatThrownBy(() -> new PeerPublisher(transport, log, GROUP, 0))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -14,9 +14,11 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.consensus.membership.MembershipChanger;
 import io.balsa.log.LogStore;
+import io.balsa.network.ProtocolVersions;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,9 +38,14 @@ class MembershipRequestsTest {
             new Raft(RaftConfig.builder(1).preVote(false).build(), RecoveredState.empty(Membership.ofVoters(1)));
     private final CompletableFuture<Membership> change = new CompletableFuture<>();
     private boolean isConnected = true;
-    private final MembershipRequests requests = new MembershipRequests(
-            config, raft, doingNothing(LogStore.class), config::members, nodeId -> isConnected, nodeId -> false);
+    private final MembershipRequests requests = requestsOf(raft, nodeId -> isConnected);
     private long sequence;
+
+    private MembershipRequests requestsOf(final Raft leader, final IntPredicate connected) {
+        final WitnessRule rule = new WitnessRule(config, leader, nodeId -> ProtocolVersions.WITNESSES, nodeId -> false);
+        return new MembershipRequests(
+                config, leader, doingNothing(LogStore.class), config::members, connected, nodeId -> false, rule);
+    }
 
     private static <T> T doingNothing(final Class<T> type) {
         return type.cast(Proxy.newProxyInstance(
@@ -127,8 +134,7 @@ class MembershipRequestsTest {
         leader.drain(output);
         leader.onPersisted(sequence);
         leader.onVoteReply(2, leader.term(), false, true);
-        final MembershipRequests removals = new MembershipRequests(
-                config, leader, doingNothing(LogStore.class), config::members, nodeId -> nodeId == 2, nodeId -> false);
+        final MembershipRequests removals = requestsOf(leader, nodeId -> nodeId == 2);
 
         assertThat(refusalOf(removals, 2)).isEqualTo(Refusal.NOT_CONNECTED);
         assertThat(refusalOf(removals, 3)).as("allowed once the term has begun").isEqualTo(Refusal.NO_OWN_TERM_COMMIT);
@@ -141,8 +147,7 @@ class MembershipRequestsTest {
     @Test
     void shouldKeepAVoterUntilTheOthersHaveTheLog() {
         final Raft leader = leaderOf(Membership.ofVoters(1, 2, 3));
-        final MembershipRequests removals = new MembershipRequests(
-                config, leader, doingNothing(LogStore.class), config::members, nodeId -> true, nodeId -> false);
+        final MembershipRequests removals = requestsOf(leader, nodeId -> true);
         final CompletableFuture<Membership> done = new CompletableFuture<>();
 
         removals.begin(MembershipChange.of(Operation.REMOVE, 2), done);
@@ -159,8 +164,7 @@ class MembershipRequestsTest {
     void shouldNotRemoveNeededVotersEvenIfAnotherNodeJoins() {
         final Raft leader = leaderOf(
                 MembershipChanger.apply(Membership.ofVoters(1, 2, 3), MembershipChange.of(Operation.ADD_LEARNER, 4)));
-        final MembershipRequests replacements = new MembershipRequests(
-                config, leader, doingNothing(LogStore.class), config::members, nodeId -> nodeId != 3, nodeId -> false);
+        final MembershipRequests replacements = requestsOf(leader, nodeId -> nodeId != 3);
         final CompletableFuture<Membership> done = new CompletableFuture<>();
 
         replacements.begin(

@@ -71,7 +71,7 @@ class NodeConfigTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"tick.ms,1", "tick.ms,10000", "election.ticks,100000", "session.window,65536", "peer.version,6"})
+    @CsvSource({"tick.ms,1", "tick.ms,10000", "election.ticks,100000", "session.window,65536", "peer.version,7"})
     void shouldAcceptValuesAtTheLimits(final String key, final String value) {
         final Properties properties = identity();
         properties.setProperty("heartbeat.ticks", "1");
@@ -87,7 +87,7 @@ class NodeConfigTest {
         "session.window,65537",
         "session.window,0",
         "commit.eager,2",
-        "peer.version,7"
+        "peer.version,8"
     })
     void shouldNameTheRangeWhenAValueIsOutsideIt(final String key, final String value) {
         assertThatThrownBy(() -> with(key, value))

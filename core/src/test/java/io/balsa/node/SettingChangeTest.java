@@ -32,8 +32,9 @@ class SettingChangeTest {
             NodeSetting.SNAPSHOT_ENTRIES, 30L,
             NodeSetting.LOG_TAIL_ENTRIES, 10L);
 
+    /** A node refuses to start after a change of the setting {@code witness}, see {@link WitnessNodeTest}. */
     @ParameterizedTest
-    @EnumSource(NodeSetting.class)
+    @EnumSource(value = NodeSetting.class, names = "WITNESS", mode = EnumSource.Mode.EXCLUDE)
     void shouldStoreAndAnswerTheSameWhenANumberIsChanged(final NodeSetting setting) {
         final List<Long> others = otherValues(setting);
         assertThat(others).as("values to change it to").isNotEmpty();

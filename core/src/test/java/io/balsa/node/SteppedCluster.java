@@ -129,6 +129,11 @@ final class SteppedCluster implements AutoCloseable {
         }
     }
 
+    /** Returns the disk of a node, which keeps its files when the node stops. */
+    SimDisk disk(final int nodeId) {
+        return disks[nodeId - 1];
+    }
+
     /** Returns a running node. */
     RaftNode node(final int nodeId) {
         return Objects.requireNonNull(nodes[nodeId - 1]).node();

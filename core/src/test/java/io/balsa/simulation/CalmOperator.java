@@ -1,5 +1,6 @@
 package io.balsa.simulation;
 
+import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.network.ProtocolVersions;
@@ -31,12 +32,15 @@ final class CalmOperator {
         }
         final SteppedNode leading = leading();
         final int leaderId = leading.raft().leaderId();
-        final int otherId = Arrays.stream(leading.raft().membership().voters())
-                .filter(voterId -> voterId != leaderId)
+        final Membership members = leading.raft().membership();
+        final int otherId = Arrays.stream(members.voters())
+                .filter(voterId -> voterId != leaderId && !members.isWitness(voterId))
                 .findFirst()
                 .orElse(leaderId);
         if (otherId != leaderId) {
             succeed("for another leader", node -> cluster.requests().lead(node, otherId));
+        }
+        if (otherId != leaderId && 2 * members.witnesses().length < members.voters().length) {
             succeed("for a voter less", node -> change(node, MembershipChange.of(Operation.REMOVE, leaderId)));
             upgrade(cluster.machine(leaderId));
             succeed("for a voter more", node -> change(node, MembershipChange.of(Operation.ADD_VOTER, leaderId)));

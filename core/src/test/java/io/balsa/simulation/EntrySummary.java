@@ -27,6 +27,7 @@ final class EntrySummary {
             case EntryType.MEMBERSHIP ->
                 length == 0 ? "leave joint" : change(new MembershipCodec().decode(buffer, offset, length));
             case EntryType.TIME -> "time";
+            case EntryType.WITHHELD -> "withheld";
             default -> length + " bytes";
         };
     }

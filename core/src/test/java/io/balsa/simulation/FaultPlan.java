@@ -47,6 +47,7 @@ final class FaultPlan {
     private boolean isUpgrade;
     private boolean movesNodes;
     private boolean hasZones;
+    private boolean hasWitnesses;
     /** 0 for any number. */
     private int nodes;
 
@@ -101,6 +102,11 @@ final class FaultPlan {
 
     FaultPlan withZones() {
         hasZones = true;
+        return this;
+    }
+
+    FaultPlan withWitnesses() {
+        hasWitnesses = true;
         return this;
     }
 
@@ -220,6 +226,7 @@ final class FaultPlan {
         plan.isUpgrade = isUpgrade;
         plan.movesNodes = movesNodes;
         plan.hasZones = hasZones;
+        plan.hasWitnesses = hasWitnesses;
         return plan.withCallers(callers).withReaders(readers);
     }
 
@@ -251,6 +258,11 @@ final class FaultPlan {
     /** Returns whether the nodes are in zones, and an operator requires and lifts the rule that commits need two of them. */
     boolean hasZones() {
         return hasZones;
+    }
+
+    /** Returns whether the last nodes are witnesses, which an operator adds. */
+    boolean hasWitnesses() {
+        return hasWitnesses;
     }
 
     /** Returns whether there are no faults. */
@@ -326,8 +338,8 @@ final class FaultPlan {
         return switch ((int) Math.floorMod(seed, 10L)) {
             case 5 -> new int[] {4, 6, 7}[(int) Math.floorMod(seed / 10, 3L)];
             case 6, 7 -> 5;
-            case 8 -> 2;
-            case 9 -> 1;
+            case 8 -> hasWitnesses ? 4 : 2;
+            case 9 -> hasWitnesses ? 3 : 1;
             default -> 3;
         };
     }
@@ -345,7 +357,7 @@ final class FaultPlan {
         final SimRandom random = SimRandom.of(seed, "mixture", 0);
         final FaultPlan mixture = new FaultPlan(name, seconds, intensity);
         final List<FaultPlan> plans = all().stream()
-                .filter(plan -> !plan.movesNodes && !plan.hasZones)
+                .filter(plan -> !plan.movesNodes && !plan.hasZones && !plan.hasWitnesses)
                 .toList();
         for (long left = random.between(3, 8); left > 0; left--) {
             final List<Map.Entry<Aim, Double>> aims =

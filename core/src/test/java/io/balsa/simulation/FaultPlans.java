@@ -320,6 +320,26 @@ final class FaultPlans {
                     .with(TRANSFER, 0.5)
                     .with(SNAPSHOT, 0.5)
                     .withZones(),
+            new FaultPlan("witness", 6)
+                    .with(CRASH, 0.4)
+                    .with(CRASH, LEADING, 0.3)
+                    .with(CRASH, MEMBERSHIP_APPLIED, 0.5)
+                    .with(CRASH, SNAPSHOT_INSTALLED, 0.5)
+                    .with(CRASH_IN_OPERATION, 0.2)
+                    .with(BLACKOUT, 0.1)
+                    .with(ISOLATE, 0.5)
+                    .with(ISOLATE, LEADING, 0.3)
+                    .with(DROP, 0.2)
+                    .with(BREAK_CONNECTION, 0.4)
+                    .with(SLOW_SYNC, 0.3)
+                    .with(DISK_FULL, 0.1)
+                    .with(WIPE, 0.4)
+                    .with(MEMBERSHIP, 1)
+                    .with(TRANSFER, 0.5)
+                    .with(SNAPSHOT, 0.5)
+                    .withReadModes()
+                    .withReaders(1)
+                    .withWitnesses(),
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
             new FaultPlan("slow", 0).withSlowLinks().withNodes(3));

@@ -181,7 +181,14 @@ final class LivenessChecker {
         return leading != null
                 && IntStream.of(leading.raft().membership().voters())
                         .mapToObj(voterId -> cluster.machine(voterId).node())
-                        .allMatch(voter -> voter != null && voter.raft().isPromotable());
+                        .allMatch(voter -> voter != null
+                                && (isWitness(voter)
+                                        ? voter.raft().mayVote()
+                                        : voter.raft().isPromotable()));
+    }
+
+    private boolean isWitness(final SteppedNode node) {
+        return cluster.settings().isWitness(node.node().config().nodeId());
     }
 
     private boolean isAwaitingASnapshot(final SimMachine machine) {
@@ -200,7 +207,7 @@ final class LivenessChecker {
                 first = node;
             }
             SimViolation.require(
-                    node.stateHash() == first.stateHash()
+                    (isWitness(node) || node.stateHash() == first.stateHash())
                             && node.raft().membership().equals(first.raft().membership()),
                     StateMachineSafetyChecker.PROPERTY,
                     "members differ at the same index: node=%d, appliedIndex=%d, %s",

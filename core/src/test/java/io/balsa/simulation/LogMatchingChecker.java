@@ -45,6 +45,15 @@ final class LogMatchingChecker {
         }
     }
 
+    /** Returns the content of an entry that a witness knows to be committed. Another node must have had it. */
+    long contentOf(final long index, final long term) {
+        final long unseen = Long.MIN_VALUE;
+        final long content = seen((int) index, term, unseen).content;
+        SimViolation.require(
+                content != unseen, WitnessChecker.PROPERTY, "only witnesses have a committed entry: index=%d", index);
+        return content;
+    }
+
     private Seen seen(final int index, final long term, final long content) {
         if (index >= byIndex.length) {
             byIndex = Arrays.copyOf(byIndex, Math.max(index + 1, 2 * byIndex.length));

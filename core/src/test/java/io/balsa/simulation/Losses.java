@@ -64,6 +64,11 @@ final class Losses {
     }
 
     private boolean mayLack(final int nodeId) {
+        if (cluster.settings().isWitness(cluster.settings().nodeCount())
+                && !cluster.settings().isWitness(nodeId)) {
+            // A full node may have the only copy of an entry.
+            return false;
+        }
         final Set<Integer> all = new LinkedHashSet<>(lacking);
         all.add(nodeId);
         final int nodeCount = cluster.settings().nodeCount();

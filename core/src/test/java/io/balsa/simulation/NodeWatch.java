@@ -6,6 +6,7 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.log.LogRange;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.SteppedNode;
 import io.balsa.statemachine.StateHash;
 import org.agrona.DirectBuffer;
@@ -26,6 +27,7 @@ final class NodeWatch {
     private final boolean isClose;
     private final ObservedLog log = new ObservedLog();
     private final LogRange range = new LogRange();
+    private boolean isWitness;
     private long ledTerm;
     private long commitIndex;
     private long appliedIndex;
@@ -63,6 +65,7 @@ final class NodeWatch {
 
     /** A process of the node has started. */
     void onStart(final SteppedNode node) {
+        isWitness = node.node().config().isOn(NodeSetting.WITNESS);
         ledTerm = 0;
         commitIndex = 0;
         membership = node.raft().membership();
@@ -171,7 +174,10 @@ final class NodeWatch {
         // The checksum represents the content.
         final long content = EntryFrame.seal(buffer, offset);
         final long previousTerm = index == 1 ? 0 : index > log.firstIndex() ? log.termAt(index - 1) : -1;
-        checkers.logMatching().onEntry(nodeId, index, term, previousTerm, content);
+        WitnessChecker.onEntry(nodeId, isWitness, index, type);
+        if (type != EntryType.WITHHELD) {
+            checkers.logMatching().onEntry(nodeId, index, term, previousTerm, content);
+        }
         log.append(term, content);
         if (type == EntryType.MEMBERSHIP) {
             membershipIndex = index;
@@ -193,6 +199,7 @@ final class NodeWatch {
         if (nowLed != ledTerm) {
             ledTerm = nowLed;
             if (nowLed != 0) {
+                WitnessChecker.onLeader(nodeId, isWitness, nowLed);
                 moments.on(Moment.ELECTED, nodeId);
                 checkers.electionSafety().onLeader(nodeId, nowLed);
                 checkers.quorum().onLeader(nodeId, nowLed, membership, raft.membership());
@@ -213,8 +220,9 @@ final class NodeWatch {
                             + log.lastIndex());
         }
         for (long index = Math.max(commitIndex + 1, log.firstIndex()); index <= now; index++) {
-            checkers.stateMachineSafety()
-                    .onCommitted(nodeId, raft.term(), index, log.termAt(index), log.contentAt(index));
+            final long term = log.termAt(index);
+            final long content = isWitness ? checkers.logMatching().contentOf(index, term) : log.contentAt(index);
+            checkers.stateMachineSafety().onCommitted(nodeId, raft.term(), index, term, content);
         }
         commitIndex = now;
         if (raft.role() == Role.LEADER && now >= log.firstIndex()) {

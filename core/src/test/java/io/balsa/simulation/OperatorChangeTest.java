@@ -327,13 +327,4 @@ class OperatorChangeTest {
             assertThat(cluster.leader()).as("power cut after %d ns", afterNs).isNotNull();
         }
     }
-
-    @Test
-    void shouldRejectAWitness() {
-        final SimCluster cluster = started(3);
-
-        assertThatThrownBy(() -> node(leader(cluster)).changeMembership(MembershipChange.of(Operation.ADD_WITNESS, 3)))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("a node cannot be a witness");
-    }
 }

@@ -100,6 +100,7 @@ final class OperatorRequests {
             final boolean isMade =
                     switch (change.operation(i)) {
                         case ADD_VOTER -> next.isVoter(nodeId);
+                        case ADD_WITNESS -> next.isWitness(nodeId);
                         case REMOVE -> !next.contains(nodeId);
                         default -> next.contains(nodeId);
                     };

@@ -99,6 +99,7 @@ final class SimSettings {
     private boolean hasReadModes;
     private int preferredId;
     private boolean hasZones;
+    private boolean hasWitnesses;
     private boolean isOld;
     private boolean isTimed;
     private long commandNs;
@@ -334,6 +335,16 @@ final class SimSettings {
         return !hasZones ? 0 : nodeId <= Math.min(nodeCount / 2 + 1, nodeCount - 1) ? 1 : nodeId == 7 ? 3 : 2;
     }
 
+    /** Makes as many of the last nodes witnesses as the rules allow. The others start the cluster. */
+    void useWitnesses() {
+        hasWitnesses = true;
+        founders = nodeCount / 2 + 1;
+    }
+
+    boolean isWitness(final int nodeId) {
+        return hasWitnesses && nodeId > founders;
+    }
+
     /** Clients read in all modes. */
     void readInAllModes() {
         hasReadModes = true;
@@ -437,6 +448,7 @@ final class SimSettings {
                 .set(NodeSetting.HEARTBEAT_TICKS, random.between(3, 5))
                 .set(NodeSetting.LEADER_PREFERRED, preferredId)
                 .set(NodeSetting.ZONE, zoneOf(nodeId))
+                .set(NodeSetting.WITNESS, isWitness(nodeId) ? 1 : 0)
                 .set(NodeSetting.PEER_QUEUE_BYTES, 64 << 10)
                 .set(NodeSetting.PEER_RECEIVE_BYTES, 64 << 10)
                 .set(NodeSetting.MAX_CONNECTIONS, hasReadModes ? 3 * MOST_CLIENTS : 16)

@@ -29,6 +29,7 @@ final class Simulation {
     private final boolean isQuiet;
     private final boolean isUpgrade;
     private final @Nullable ZoneOperator zoneOperator;
+    private final @Nullable WitnessOperator witnessOperator;
 
     /**
      * Prepares a run.
@@ -81,6 +82,7 @@ final class Simulation {
             cluster.announceAddresses();
         }
         zoneOperator = plan.hasZones() ? new ZoneOperator(cluster, plan.stormNs()) : null;
+        witnessOperator = plan.hasWitnesses() ? new WitnessOperator(cluster, plan.stormNs()) : null;
         injector = new FaultInjector(cluster);
         injector.plan(faults);
         isQuiet = plan.isQuiet();
@@ -140,6 +142,8 @@ final class Simulation {
                 new AddressChecker(cluster, addresses).awaitAddresses();
             } else if (zoneOperator != null) {
                 zoneOperator.loseAZone();
+            } else if (witnessOperator != null) {
+                witnessOperator.loseEachNode();
             } else if (fillsDisks && cluster.random("rejected snapshots", 0).happens(REJECTED)) {
                 new RejectedSnapshotChecker(cluster).run();
             } else if (fillsDisks) {

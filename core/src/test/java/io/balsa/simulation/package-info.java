@@ -69,6 +69,7 @@
  *       are down. All its runs use the real transport. Plan {@code any} takes no parts of it.
  *   <li>Plan {@code upgrade} mixes two releases. All nodes start with the first version of the peer protocol, restart one after another
  *       with the newest one, and some return to the first. If the state machines use timers and events, these begin with the upgrade.
+ *   <li>In plan {@code witness}, almost half of the nodes are witnesses, and only these may lose their disks. Plan {@code any} takes no parts of it.
  *   <li>In plan {@code beyond}, majorities lose their disks, and the clients continue with the next cluster.
  *   <li>In plan {@code slow}, the links have 1 to 10 Mbit/s, commands are long, and snapshots have megabytes. Some runs have long distances, or
  *       a small disk. {@link io.balsa.simulation.SlowLinkRun} checks that the leader stays, and that little is sent twice.

@@ -115,7 +115,9 @@ final class ClusterService {
     }
 
     private ClusterMember message(final Member member, final boolean isLearner) {
-        final String address = settings.addressOf(member);
+        // A witness serves no clients.
+        final String address =
+                node.status().membership().isWitness(member.nodeId()) ? null : settings.addressOf(member);
         return new ClusterMember(
                 member.nodeId(),
                 "node-" + member.nodeId(),

@@ -120,7 +120,9 @@ final class ClusterBackup {
                 final StatusReport status = StatusProbe.ask(address, clusterId, PROBE_TIMEOUT);
                 final SnapshotPromise node = new SnapshotPromise(address, status.nodeId(), 0);
                 final Deque<SnapshotPromise> nodes = isHere(status) ? here : elsewhere;
-                if (status.role() == NodeRole.LEADER) {
+                if (status.isWitness()) {
+                    problems.add("the node is a witness, which stores no data: address=" + address);
+                } else if (status.role() == NodeRole.LEADER) {
                     nodes.addLast(node);
                 } else {
                     nodes.addFirst(node);

@@ -53,13 +53,18 @@ final class ClusterEtcd {
         }
     }
 
-    /** Returns the settings of a node; none if its cluster does not serve clients of etcd. Gives each member a free port. */
-    static Properties ofNode(final Path clusterFolder, final List<Member> members, final int nodeId)
+    /**
+     * Returns the settings of a node; none if its cluster does not serve clients of etcd.
+     *
+     * @param serving the members that are no witnesses; each gets a free port
+     */
+    static Properties ofNode(
+            final Path clusterFolder, final List<Member> members, final List<Member> serving, final int nodeId)
             throws IOException {
         final Properties settings = new Properties();
         if (exists(clusterFolder)) {
             final Properties ports = PropertyFiles.load(clusterFolder.resolve(FILE));
-            for (final Member member : members) {
+            for (final Member member : serving) {
                 final String id = Integer.toString(member.nodeId());
                 if (!ports.containsKey(id)) {
                     ports.setProperty(id, freePort(members, ports));
@@ -70,7 +75,7 @@ final class ClusterEtcd {
             settings.setProperty(PORT, ports.getProperty(Integer.toString(nodeId)));
             settings.setProperty(
                     ADDRESSES,
-                    members.stream()
+                    serving.stream()
                             .map(member -> member.nodeId() + "=" + member.host() + ":"
                                     + ports.getProperty(Integer.toString(member.nodeId())))
                             .collect(Collectors.joining(",")));

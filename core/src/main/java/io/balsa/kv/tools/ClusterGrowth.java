@@ -29,16 +29,19 @@ final class ClusterGrowth {
         this.out = out;
     }
 
-    /** Adds a node. Starts nodes of the cluster that are not running. */
-    void grow(final ClusterProcesses before) {
+    /** Adds a full node or a witness. Starts nodes of the cluster that are not running. */
+    void grow(final ClusterProcesses before, final boolean isWitness) {
         before.start();
         final int leaderId = before.awaitLeader(startTimeout);
         // This changes nothing. But if the user may not add nodes, it fails before the folder is changed.
         final ClusterMembers present = new ClusterMembers(before.clientAddresses(), before.clusterId(), user, out);
         present.lead(leaderId);
+        if (isWitness && before.joiningId() == 0) {
+            present.checkRoomForWitness();
+        }
         // Other members may have joined from other folders or machines.
         final ClusterSurvey survey = present.survey();
-        final ClusterProcesses cluster = before.withJoining(survey.highestId() + 1);
+        final ClusterProcesses cluster = before.withJoining(survey.highestId() + 1, isWitness);
         final ClusterMembers members = new ClusterMembers(cluster.clientAddresses(), cluster.clusterId(), user, out);
         final int nodeId = cluster.joiningId();
         final NodeProcess newNode = cluster.node(nodeId);

@@ -112,14 +112,31 @@ final class ClusterMembers {
         return settings;
     }
 
-    /** Makes the running learner at an address a voter, when it has caught up. */
+    /** Makes the running learner at an address a voter or a witness, according to its settings, when it has caught up. */
     void promote(final int nodeId, final String address) {
-        awaitCaughtUp(address);
-        change(ClusterOperation.ADD_VOTER, nodeId, "votes");
+        if (awaitCaughtUp(address).isWitness()) {
+            change(ClusterOperation.ADD_WITNESS, nodeId, "votes as a witness");
+        } else {
+            change(ClusterOperation.ADD_VOTER, nodeId, "votes");
+        }
     }
 
-    /** Waits until the node at an address has applied every entry that any node now knows to be committed. */
-    void awaitCaughtUp(final String address) {
+    /** Rejects a witness that the leader would reject, before it is a learner. */
+    void checkRoomForWitness() {
+        final ClusterSurvey survey = survey();
+        final long witnesses =
+                survey.reports().stream().filter(StatusReport::isWitness).count();
+        final long full =
+                survey.nodes().stream().filter(node -> node.nodeId() != 0).count() - witnesses;
+        if (full <= witnesses + 1) {
+            throw new ClusterException("a cluster needs more full nodes than witnesses: full nodes=" + full
+                    + ", witnesses with the new one=" + (witnesses + 1)
+                    + "; add a full node first, or remove a witness");
+        }
+    }
+
+    /** Waits until the node at an address has applied every entry that any node now knows to be committed. Returns its status. */
+    StatusReport awaitCaughtUp(final String address) {
         final long index = survey().reports().stream()
                 .mapToLong(StatusReport::commitIndex)
                 .max()
@@ -136,6 +153,7 @@ final class ClusterMembers {
             NodeProcess.pause();
             report = StatusProbe.ask(address, clusterId, PROBE_TIMEOUT);
         }
+        return report;
     }
 
     private void change(final ClusterOperation operation, final int nodeId, final String outcome) {

@@ -141,8 +141,12 @@ public final class ClusterProcesses extends ClusterFolder {
     }
 
     /** Adds a new node to the description, as joining. Changes nothing if there is a joining node already. */
-    ClusterProcesses withJoining(final int leastId) {
+    ClusterProcesses withJoining(final int leastId, final boolean isWitness) {
         if (joiningId != NO_NODE) {
+            if (node(joiningId).isWitness() != isWitness) {
+                throw new ClusterException("an earlier add was interrupted: node=" + joiningId + "; repeat it "
+                        + (isWitness ? "without" : "with") + " --witness, or run: cluster remove " + joiningId);
+            }
             return this;
         }
         if (nodes().size() == MAX_SIZE) {
@@ -161,6 +165,9 @@ public final class ClusterProcesses extends ClusterFolder {
                 .orElse(0);
         final List<Member> members = new ArrayList<>(members());
         members.addAll(members(IntStream.of(nodeId), Math.max(highestPort, monitoringPorts.highest()) + 1));
+        if (isWitness) {
+            NodeProcess.createWitness(nodeFolder(folder(), nodeId));
+        }
         return with(nodeId, members, monitoringPorts, profile());
     }
 
@@ -306,7 +313,7 @@ public final class ClusterProcesses extends ClusterFolder {
     /** Returns the profile, which is the same for all nodes. */
     NodeProfile profile() {
         try {
-            return nodes().get(0).profile();
+            return fullNodes().findFirst().orElse(nodes().get(0)).profile();
         } catch (final IOException e) {
             throw new ClusterException("the settings of a node cannot be read: folder=" + folder() + ", cause=" + e, e);
         }
@@ -351,7 +358,10 @@ public final class ClusterProcesses extends ClusterFolder {
     private void configure(final NodeProcess node, final NodeProfile profile) throws IOException {
         final Properties settings = new Properties();
         settings.putAll(profile.nodeProperties());
-        node.keepZone(settings);
+        node.keepOwn(settings);
+        if (node.isWitness()) {
+            settings.remove("archive.dir");
+        }
         settings.putAll(ClusterTls.ofNode(folder(), clusterId(), node.member().nodeId()));
         settings.setProperty("cluster.id", Long.toString(clusterId()));
         settings.setProperty("node.id", Integer.toString(node.member().nodeId()));
@@ -360,8 +370,18 @@ public final class ClusterProcesses extends ClusterFolder {
         settings.setProperty("data.dir", NodeConfig.settingOf(node.dataDirectory()));
         // This only checks. The file gets no defaults, so an older release can start with it, too.
         NodeConfig.fromProperties(settings);
-        settings.putAll(ClusterEtcd.ofNode(folder(), members(), node.member().nodeId()));
+        if (!node.isWitness()) {
+            settings.putAll(ClusterEtcd.ofNode(
+                    folder(),
+                    members(),
+                    fullNodes().map(NodeProcess::member).toList(),
+                    node.member().nodeId()));
+        }
         node.configure(settings, profile.jvmArguments());
+    }
+
+    private Stream<NodeProcess> fullNodes() {
+        return nodes().stream().filter(node -> !node.isWitness());
     }
 
     private String membersText() {

@@ -35,6 +35,7 @@ public final class ClusterProgram {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private static final int MAX_PORT = 65_535;
+    static final String WITNESS = "The node only votes: it stores no data, and never leads.";
     static final String ADDRESSES =
             "Client addresses of the nodes, as HOST:PORT,HOST:PORT; default: the cluster on this machine.";
 
@@ -185,7 +186,13 @@ public final class ClusterProgram {
                             names = "--at",
                             paramLabel = "ADDRESSES",
                             description = ADDRESSES + " Include the new node's address.")
-                    final @Nullable String addresses) {
+                    final @Nullable String addresses,
+            @Option(names = "--witness", description = WITNESS + " Not with --at: a running node has its kind.")
+                    final boolean isWitness) {
+        if (isWitness && addresses != null) {
+            throw new IllegalArgumentException(
+                    "--witness is only for a new node on this machine; start the node with witness=1, and omit the option");
+        }
         if ((nodeId == null) != (addresses == null)) {
             throw new IllegalArgumentException(
                     "which node? write: add, for a new node on this machine, or: add I --at HOST:PORT,HOST:PORT");
@@ -196,7 +203,7 @@ public final class ClusterProgram {
             final ClusterLock lock = ClusterLock.take(folder());
             try (lock) {
                 new ClusterGrowth(START_TIMEOUT, user, out)
-                        .grow(runningCluster().whole());
+                        .grow(runningCluster().whole(), isWitness);
             }
         }
         return CommandLine.ExitCode.OK;

@@ -23,7 +23,8 @@ final class DataReportText {
         final List<String> lines = new ArrayList<>();
         final DirectoryInspection directory = report.directory();
         lines.add("directory   " + directory.path());
-        lines.add("identity    " + directory.identity());
+        lines.add("identity    " + directory.identity()
+                + (directory.isOfWitness() ? ", a witness: log and snapshots contain no data" : ""));
         lines.add("hard state  " + hardState(directory));
         lines.add("catch-up    "
                 + (directory.catchUpDamage() != null

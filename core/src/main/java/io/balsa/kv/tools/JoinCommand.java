@@ -71,8 +71,11 @@ final class JoinCommand implements Callable<Integer> {
             names = "--config",
             paramLabel = "FILE",
             description =
-                    "Further settings of the new node, such as those for TLS. It may be the file of another member: its advertise, members, data.dir and zone are ignored.")
+                    "Further settings of the new node, such as those for TLS. It may be the file of another member: its advertise, members, data.dir, witness and zone are ignored.")
     private @Nullable Path config;
+
+    @Option(names = "--witness", description = ClusterProgram.WITNESS)
+    private boolean isWitness;
 
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Any other setting; repeat the option for more.")
     private Map<String, String> further = new LinkedHashMap<>();
@@ -174,7 +177,11 @@ final class JoinCommand implements Callable<Integer> {
         if (!node.listening().equals(node.self())) {
             requireReachable(node.self(), node.listening());
         }
-        settings.putAll(new ClusterMembers(seeds, seed.clusterId(), user, out).join(nodeId));
+        final ClusterMembers members = new ClusterMembers(seeds, seed.clusterId(), user, out);
+        if (node.isOn(NodeSetting.WITNESS)) {
+            members.checkRoomForWitness();
+        }
+        settings.putAll(members.join(nodeId));
         try {
             return JoinedNode.create(
                     folder.get(), settings, NodeProfile.ofDefaults().jvmArguments());
@@ -193,6 +200,12 @@ final class JoinCommand implements Callable<Integer> {
         OTHERS_KEYS.forEach(settings::remove);
         settings.remove("advertise");
         settings.remove(NodeSetting.ZONE.key());
+        settings.remove(NodeSetting.WITNESS.key());
+        if (isWitness) {
+            // A witness has no data for an archive or for clients of etcd.
+            settings.keySet().removeIf(key -> key.toString().matches("archive\\.dir|etcd\\..*"));
+            settings.setProperty(NodeSetting.WITNESS.key(), "1");
+        }
         for (final String key : further.keySet()) {
             if (OTHERS_KEYS.contains(key)) {
                 throw new IllegalArgumentException("the cluster or the folder decides this setting: --set " + key
@@ -270,8 +283,10 @@ final class JoinCommand implements Callable<Integer> {
         trial.setProperty("cluster.id", "1");
         trial.putAll(settings);
         trial.setProperty("advertise", address);
-        trial.setProperty("node.id", Integer.toString(nodeId == 0 ? 1 : nodeId));
-        trial.setProperty("first.members", "1");
+        // A witness must be neither a first member nor the preferred leader.
+        final int anyId = settings.containsKey(NodeSetting.WITNESS.key()) ? Integer.MAX_VALUE : 1;
+        trial.setProperty("node.id", Integer.toString(nodeId == 0 ? anyId : nodeId));
+        trial.setProperty("first.members", nodeId == 1 ? "2" : "1");
         final Path nodeFolder = ClusterFolder.nodeFolder(folder.get(), nodeId);
         trial.setProperty("data.dir", NodeConfig.settingOf(NodeProcess.dataDirectory(nodeFolder)));
         return ServerProgram.configOf(trial);

@@ -84,7 +84,8 @@ final class LossList {
         final List<String> lines = new ArrayList<>();
         for (final RemainingNode node : backup.nodes()) {
             lines.add("node " + node.identity().nodeId() + ": last index=" + node.lastIndex() + ", term="
-                    + node.lastTerm() + ", dir=" + node.directory());
+                    + node.lastTerm() + (node.isWitness() ? ", a witness without data" : "") + ", dir="
+                    + node.directory());
         }
         lines.add("The backup ends with entry " + lastIndex + (timeMs == 0 ? "" : " of " + Instant.ofEpochMilli(timeMs))
                 + ".");
@@ -97,6 +98,10 @@ final class LossList {
             lines.add("  " + range(backup.lastIndex(), backup.highestIndex())
                     + ": the cluster has had them, but these directories lack some or all; if another directory still"
                     + " exists, name it, too");
+        }
+        if (backup.nodes().stream().anyMatch(node -> node.isWitness() && node.lastTerm() > backup.lastTerm())) {
+            lines.add("  all of the terms after " + backup.lastTerm()
+                    + ": only a witness knows of them; they may have replaced the last entries of this backup");
         }
         lines.add(
                 "  after " + backup.highestIndex()

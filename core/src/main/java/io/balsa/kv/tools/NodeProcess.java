@@ -228,13 +228,37 @@ public final class NodeProcess {
         Files.writeString(nodeFolder.resolve(JVM_ARGUMENTS), advice + String.join("\n", jvmArguments) + "\n", UTF_8);
     }
 
-    /** Replaces the zone in new settings with the one that this node has. The others come from a profile or from another node. */
-    void keepZone(final Properties settings) throws IOException {
-        final String key = NodeSetting.ZONE.key();
-        final String zone = Files.exists(settingsFile())
-                ? PropertyFiles.load(settingsFile()).getProperty(key)
-                : null;
-        settings.compute(key, (same, other) -> zone);
+    /** Replaces zone and kind in new settings with those that this node has. The others come from a profile or from another node. */
+    void keepOwn(final Properties settings) {
+        final Properties own = ownSettings();
+        for (final NodeSetting setting : List.of(NodeSetting.ZONE, NodeSetting.WITNESS)) {
+            settings.compute(setting.key(), (same, other) -> own.getProperty(setting.key()));
+        }
+    }
+
+    /** Returns whether the settings make the node a witness. */
+    boolean isWitness() {
+        return ownSettings().getProperty(NodeSetting.WITNESS.key(), "").strip().matches("(?i)1|true");
+    }
+
+    /** Makes the node of a new folder a witness. Its other settings are written later. */
+    static void createWitness(final Path nodeFolder) {
+        final Properties settings = new Properties();
+        settings.setProperty(NodeSetting.WITNESS.key(), "1");
+        try {
+            configure(nodeFolder, ADVICE, settings, List.of());
+        } catch (final IOException e) {
+            throw new ClusterException(
+                    "the settings of a node cannot be written: folder=" + nodeFolder + ", cause=" + e, e);
+        }
+    }
+
+    private Properties ownSettings() {
+        try {
+            return Files.exists(settingsFile()) ? PropertyFiles.load(settingsFile()) : new Properties();
+        } catch (final IOException e) {
+            throw new ClusterException("the settings of a node cannot be read: folder=" + folder + ", cause=" + e, e);
+        }
     }
 
     /** Returns the profile of the node: its settings without identity and addresses, and its JVM flags. */

@@ -91,9 +91,10 @@ final class StatusTable {
         final List<StatusReport> reports =
                 rows.stream().map(Row::report).filter(Objects::nonNull).toList();
         final Map<Integer, List<Integer>> nodes = new TreeMap<>();
-        reports.stream().filter(report -> report.zone() != 0).forEach(report -> nodes.computeIfAbsent(
-                        report.zone(), zone -> new ArrayList<>())
-                .add(report.nodeId()));
+        reports.stream()
+                .filter(report -> report.zone() != 0 && !report.isWitness())
+                .forEach(report -> nodes.computeIfAbsent(report.zone(), zone -> new ArrayList<>())
+                        .add(report.nodeId()));
         final boolean isNeeded = reports.stream()
                 .max(Comparator.comparingLong(StatusReport::appliedIndex))
                 .map(StatusReport::needsTwoZones)
@@ -134,10 +135,13 @@ final class StatusTable {
 
     /** A node is wrong if it differs from most members, and these agree. */
     private String adviceOnDifferences(final Map<Integer, Integer> counts) {
+        final long replicas = rows.stream()
+                .filter(row -> row.report == null || !row.report.isWitness())
+                .count();
         final List<Integer> wrong = counts.keySet().stream()
-                .filter(nodeId -> 2 * counts.getOrDefault(nodeId, 0) > rows.size())
+                .filter(nodeId -> 2L * counts.getOrDefault(nodeId, 0) > replicas)
                 .toList();
-        return wrong.isEmpty() || 2 * wrong.size() > rows.size()
+        return wrong.isEmpty() || 2L * wrong.size() > replicas
                 ? "This does not show which nodes are wrong. If one was just replaced, wait for the next comparison."
                 : "Replace these nodes, because most others agree: nodes=" + wrong;
     }
@@ -177,7 +181,7 @@ final class StatusTable {
     private int highest(final ToIntFunction<StatusReport> version) {
         return rows.stream()
                 .map(Row::report)
-                .filter(Objects::nonNull)
+                .filter(report -> report != null && !report.isWitness())
                 .mapToInt(version)
                 .max()
                 .orElse(0);
@@ -253,7 +257,9 @@ final class StatusTable {
     }
 
     static String role(final StatusReport report) {
-        return report.role().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return report.isWitness()
+                ? "witness"
+                : report.role().name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     static String uptime(final Duration duration) {

@@ -13,6 +13,7 @@ import io.balsa.disk.StorageException;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.LogStore;
 import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.statemachine.StateMemory;
@@ -84,6 +85,7 @@ final class SnapshotKeeper {
     private final long tailEntries;
     private final long mostLogBytes;
     private final int leastRoomBytes;
+    private final boolean isWitness;
     private long nextIndex;
     /** Index after which the log is counted for the next snapshot. */
     private long plannedAfter;
@@ -137,6 +139,7 @@ final class SnapshotKeeper {
         tailEntries = policy.tailEntries();
         mostLogBytes = policy.mostLogBytes();
         leastRoomBytes = policy.leastRoomBytes();
+        isWitness = policy.isWitness();
         planNext();
     }
 
@@ -269,8 +272,8 @@ final class SnapshotKeeper {
     }
 
     private void take() {
-        final AppliedSnapshot taken =
-                apply.beginSnapshot(store.nextHead(apply.appliedIndex(), apply.appliedTerm(), raft.membership()));
+        final SnapshotHead head = store.nextHead(apply.appliedIndex(), apply.appliedTerm(), raft.membership());
+        final AppliedSnapshot taken = apply.beginSnapshot(isWitness ? head.withoutState() : head);
         if (taken == null) {
             isSupported = false;
             failedIndex = apply.appliedIndex();

@@ -13,6 +13,7 @@ package io.balsa.node.snapshot;
  * @param prefersFollowers whether the node asks followers for the parts of a snapshot before it asks the leader
  * @param electionTimeoutNs shortest election timeout; the node waits at least as long for a part
  * @param maxResponseBytes maximum length of a response, which limits the parts for clients
+ * @param isWitness whether this node is a witness, whose snapshots have no state
  */
 public record SnapshotPolicy(
         int nodeId,
@@ -24,4 +25,5 @@ public record SnapshotPolicy(
         long writeBytesPerSecond,
         boolean prefersFollowers,
         long electionTimeoutNs,
-        int maxResponseBytes) {}
+        int maxResponseBytes,
+        boolean isWitness) {}

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * <p>After an error of the disk, such as missing space, the node waits {@value #REST_TICKS} ticks before it informs the leader, which then
  * offers a snapshot again. It does the same if it has the snapshot but could not install it.
  *
+ * <p>A witness requests only the first part, the head. It never names its own snapshots to other nodes.
+ *
  * <p>Threading: the snapshot thread, which may block for the disk. Messages to other nodes and to the consensus thread go through a
  * {@link SnapshotRing}. Errors: a disk error ends only the current transfer. Damaged files are not sent.
  */
@@ -57,6 +59,7 @@ final class SnapshotTransfer implements Agent {
     private final int nodeId;
     private final Supplier<int[]> nodeIds;
     private final boolean prefersFollowers;
+    private final boolean isWitness;
     private final SnapshotStore store;
     private final NanoClock clock;
     private final SnapshotRing in;
@@ -110,7 +113,8 @@ final class SnapshotTransfer implements Agent {
         this.nodeIds = nodeIds;
         prefersFollowers = policy.prefersFollowers();
         answerTicks = (int) Math.max(ANSWER_TICKS, policy.electionTimeoutNs() / TICK_NS);
-        requests = new PartRequests(CREDIT, STALL_FACTOR * answerTicks);
+        isWitness = policy.isWitness();
+        requests = new PartRequests(isWitness ? 1 : CREDIT, STALL_FACTOR * answerTicks);
         this.store = store;
         this.clock = clock;
         this.in = in;
@@ -187,7 +191,7 @@ final class SnapshotTransfer implements Agent {
             }
             case PULL -> {
                 if (!isServed(from, id, (int) number, count)) {
-                    final SnapshotFile newest = store.latest();
+                    final SnapshotFile newest = isWitness ? null : store.latest();
                     final SnapshotId instead = newest == null ? SnapshotExchange.NO_SNAPSHOT : newest.id();
                     out.offer(SnapshotRing.Kind.GONE, from, instead, 0, 0);
                 }
@@ -348,6 +352,10 @@ final class SnapshotTransfer implements Agent {
                 case ACCEPTED -> {
                     unanswered = 0;
                     silentTicks = 0;
+                    if (isWitness) {
+                        receiver.publishHead();
+                        end(SnapshotRing.Kind.RECEIVED, id);
+                    }
                 }
                 case COMPLETE -> {
                     SnapshotEvents.received(nodeId, id);

@@ -97,6 +97,21 @@ class LocalClusterTest {
 
     @Thorough
     @Test
+    void shouldKeepAWitnessThroughRestarts() {
+        startOne("");
+        assertThat(cluster("add --witness")).isEqualTo(1);
+        assertThat(errors.toString()).contains("a cluster needs more full nodes than witnesses");
+        assertThat(printed("add")).contains("node 2 votes: voters=(1 2)");
+        assertThat(printed("add --witness")).contains("node 3 votes as a witness: voters=(1 2 3) witnesses=(3)");
+        printed("stop");
+
+        assertThat(printed("start")).contains("leads after");
+        assertThat(printed("status")).containsPattern("3 +witness");
+        assertThat(printed("remove 3")).contains("voters=(1 2)");
+    }
+
+    @Thorough
+    @Test
     void shouldUseTlsForAllCommandsAfterAStartWithTls() {
         startOne("--tls");
         assertThat(printed("put city Lisbon")).startsWith("OK version=");
@@ -266,7 +281,7 @@ class LocalClusterTest {
     @Test
     void shouldFinishAnInterruptedAddWhenRunAgain() {
         final ClusterProcesses interrupted =
-                ClusterProcesses.create(folder, 1, firstPort, profile()).withJoining(1);
+                ClusterProcesses.create(folder, 1, firstPort, profile()).withJoining(1, false);
         assertThat(cluster("start")).as(errors.toString()).isZero();
         assertThat(interrupted.node(2).isRunning()).isFalse();
 

@@ -8,6 +8,7 @@ import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.NodeRole;
 import io.balsa.codec.sbe.client.SyncMode;
 import io.balsa.monitoring.TimeDistribution;
+import io.balsa.network.IndexReportHandler;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,22 @@ class StatusTableTest {
     private StateDifference difference = StateDifference.NONE;
     private int zone;
     private boolean needsTwoZones;
+    private boolean isWitness;
+
+    @Test
+    void shouldNameAWitnessAndIgnoreItsZoneAndVersions() {
+        final StatusTable table = new StatusTable();
+        commandVersion = 3;
+        newestCommandVersion = 3;
+        table.add(1, "a", 41, report(1, NodeRole.LEADER, 3, 1, 9, 9, 9, 0));
+        isWitness = true;
+        zone = 2;
+        commandVersion = 0;
+        newestCommandVersion = IndexReportHandler.WITNESS;
+        table.add(2, "b", 42, report(2, NodeRole.FOLLOWER, 3, 1, 9, 9, 9, 0));
+
+        assertThat(table.lines(80)).hasSize(3).last().asString().contains("witness");
+    }
 
     @Test
     void shouldSayHowToContinueWhenCommitsNeedAZoneThatDoesNotAnswer() {
@@ -227,6 +244,7 @@ class StatusTableTest {
                 -1,
                 difference,
                 zone,
-                needsTwoZones);
+                needsTwoZones,
+                isWitness);
     }
 }

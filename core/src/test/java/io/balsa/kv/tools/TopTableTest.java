@@ -104,6 +104,7 @@ class TopTableTest {
                 5_000_000,
                 StateDifference.NONE,
                 0,
+                false,
                 false);
     }
 }

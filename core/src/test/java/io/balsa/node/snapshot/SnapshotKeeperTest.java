@@ -102,7 +102,7 @@ class SnapshotKeeperTest {
         final TermTable terms = new TermTable(0, 0);
         terms.append(1, 1);
         return new SnapshotKeeper(
-                new SnapshotPolicy(1, 1_000, Long.MAX_VALUE, 0, SEGMENT_BYTES, 0, 0, false, 0, RESPONSE_BYTES),
+                new SnapshotPolicy(1, 1_000, Long.MAX_VALUE, 0, SEGMENT_BYTES, 0, 0, false, 0, RESPONSE_BYTES, false),
                 new Raft(RaftConfig.builder(1).build(), new RecoveredState(MEMBERS, 1, 0, terms, 1, 1, 0)),
                 log,
                 directory.openOrigin(log, () -> 0),

@@ -69,7 +69,7 @@ class SnapshotTransferTest {
                     new SnapshotConfig(CHUNK, 2, 1 << 20),
                     SnapshotStore.NO_LOG);
             final SnapshotPolicy policy =
-                    new SnapshotPolicy(id, 0, 0, 0, 0, 0, 0, prefersFollowers, ELECTION_TIMEOUT_NS, 0);
+                    new SnapshotPolicy(id, 0, 0, 0, 0, 0, 0, prefersFollowers, ELECTION_TIMEOUT_NS, 0, false);
             final int[] nodeIds = IntStream.rangeClosed(1, 3 + unstartedCount).toArray();
             transfer = new SnapshotTransfer(policy, () -> nodeIds, () -> nowNs, store, in, out, () -> {});
         }

@@ -1,0 +1,78 @@
+package io.balsa.apply;
+
+import io.balsa.snapshot.SnapshotHead;
+import io.balsa.snapshot.SnapshotSink;
+import io.balsa.statemachine.ApplyException;
+import io.balsa.statemachine.CommandRejectedException;
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.ResponseWriter;
+import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.StateSnapshot;
+import org.agrona.DirectBuffer;
+
+/**
+ * The state machine that a witness runs instead of that of the service. It has no state, because the log of a witness contains no commands. The
+ * node still applies the log, to follow the membership, and takes snapshots, to shorten the log.
+ *
+ * <p>Threading: stateless.
+ */
+public final class WitnessMachine implements StateMachine {
+    /** The reason that a client gets for each request that needs the state. */
+    public static final String NO_STATE = "the node is a witness, which has no state; ask another node";
+
+    /** Creates the state machine. */
+    public WitnessMachine() {
+        // There is no state.
+    }
+
+    /** Handles an entry without its payload. Any other state machine would lack a command. */
+    static void skipEntry(final StateMachine machine) {
+        if (!(machine instanceof WitnessMachine)) {
+            throw new IllegalStateException("the entry comes from the log of a witness, and has no payload");
+        }
+    }
+
+    /** Returns whether a state machine must load the content of a snapshot. Throws an exception if it needs a state that is missing. */
+    static boolean needsState(final StateMachine machine, final SnapshotHead head) {
+        final boolean isNeeded = !(machine instanceof WitnessMachine);
+        if (isNeeded && !head.hasState()) {
+            throw new IllegalStateException("the snapshot comes from a witness, and has no state");
+        }
+        return isNeeded;
+    }
+
+    @Override
+    public void apply(final CommittedCommand command, final ResponseWriter response) {
+        throw new ApplyException("the log of a witness contains a command", new IllegalStateException(NO_STATE));
+    }
+
+    @Override
+    public void query(final DirectBuffer query, final int offset, final int length, final ResponseWriter response) {
+        throw new CommandRejectedException(NO_STATE);
+    }
+
+    @Override
+    public void checkAdministrator(final byte[] credentials) {
+        throw new CommandRejectedException(NO_STATE);
+    }
+
+    @Override
+    public StateSnapshot beginSnapshot() {
+        return new StateSnapshot() {
+            @Override
+            public boolean write(final SnapshotSink sink) {
+                return false;
+            }
+
+            @Override
+            public void close() {
+                // There is nothing to release.
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        // There is nothing to release.
+    }
+}

@@ -1,0 +1,159 @@
+package io.balsa.node;
+
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.Refusal;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.membership.MembershipChange.Transition;
+import io.balsa.consensus.membership.MembershipChanger;
+import io.balsa.consensus.membership.MembershipRefusedException;
+import io.balsa.network.ProtocolVersions;
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps two facts equal: which nodes run as witnesses ({@link NodeSetting#WITNESS}), and which members the log names as witnesses. The core
+ * knows only the second. The package page describes what else differs on a witness.
+ *
+ * <p>A witness joins as a learner, like any node. As a learner, it may get entries that the leader then loses in a crash, and would reject all
+ * candidates. So a witness is added only if the full voters are a majority without it.
+ *
+ * <p>Threading: the consensus duty cycle.
+ */
+final class WitnessRule {
+    private static final String CHANGE = "membership change";
+
+    private final int nodeId;
+    private final boolean isThisWitness;
+    private final int ownVersion;
+    private final Raft raft;
+    private final IntUnaryOperator versionOf;
+    private final IntPredicate isWitness;
+
+    /**
+     * Creates the rule.
+     *
+     * @param versionOf returns the protocol version of a peer that has sent its first message, otherwise {@link ProtocolVersions#NONE}
+     * @param isWitness returns whether such a peer runs as a witness
+     */
+    WitnessRule(
+            final NodeConfig config, final Raft raft, final IntUnaryOperator versionOf, final IntPredicate isWitness) {
+        nodeId = config.nodeId();
+        isThisWitness = config.isOn(NodeSetting.WITNESS);
+        ownVersion = PartSettings.versions(config).newest();
+        this.raft = raft;
+        this.versionOf = versionOf;
+        this.isWitness = isWitness;
+    }
+
+    /** Rejects settings that a witness cannot have. */
+    static void checkSettings(final NodeConfig config) {
+        if (Arrays.binarySearch(config.firstMembers(), config.nodeId()) >= 0) {
+            throw new IllegalArgumentException(
+                    "a witness cannot be one of the first members: node.id=" + config.nodeId()
+                            + ", first.members=" + Arrays.toString(config.firstMembers())
+                            + "; start the cluster with only the full nodes in first.members, then add the witness with another id");
+        }
+        refuseIf(config.archiveDirectory() != null, "archive.dir", "it has no data");
+        refuseIf(config.getInt(NodeSetting.LEADER_PREFERRED) == config.nodeId(), "leader.preferred", "it never leads");
+        refuseIf(
+                !PartSettings.versions(config).contain(ProtocolVersions.WITNESSES),
+                "peer.version",
+                "that version has no witnesses");
+    }
+
+    private static void refuseIf(final boolean holds, final String key, final String why) {
+        if (holds) {
+            throw new IllegalArgumentException(
+                    "a witness cannot have this setting, because " + why + ": key=" + key + "; remove it");
+        }
+    }
+
+    /** Stops a witness that the core would let become leader, with a log that lacks the commands. Called before each drain of the core. */
+    void checkOwnRole() {
+        if (isThisWitness && isFullVoter(raft.membership(), nodeId)) {
+            throw new IllegalStateException(
+                    "this node is a witness, but its id belongs or belonged to a full node: nodeId="
+                            + nodeId + ", " + raft.membership()
+                            + "; add the witness with an unused id and an empty data directory");
+        }
+    }
+
+    /** Returns why this leader rejects a change, or null. New voters that are not connected are checked when they are. */
+    @Nullable
+    ChangeException objection(final MembershipChange change) {
+        final Membership now = raft.membership();
+        final Membership next = after(change);
+        final int[] newIds = IntStream.of(next.voters())
+                .filter(voterId -> !now.isVoter(voterId))
+                .toArray();
+        for (final int newId : newIds) {
+            if (versionOf(newId) != ProtocolVersions.NONE && isWitness.test(newId) != next.isWitness(newId)) {
+                return refused(
+                        Refusal.WITNESS,
+                        "newId=" + newId
+                                + (next.isWitness(newId)
+                                        ? "; that node runs without the setting witness: add it as a voter"
+                                        : "; that node runs with the setting witness: add it as a witness"));
+            }
+        }
+        return IntStream.of(newIds).anyMatch(next::isWitness) ? objectionToWitness(next) : null;
+    }
+
+    private @Nullable ChangeException objectionToWitness(final Membership next) {
+        if (2 * IntStream.of(next.voters()).filter(next::isWitness).count() >= next.voters().length) {
+            return refused(
+                    Refusal.TOO_MANY_WITNESSES,
+                    "wanted " + next + "; a cluster needs more full voters than witnesses: add a full node first, or"
+                            + " remove a witness");
+        }
+        for (int slot = 0; slot < next.memberCount(); slot++) {
+            final int memberId = next.memberAt(slot);
+            if (!next.isWitness(memberId) && versionOf(memberId) < ProtocolVersions.WITNESSES) {
+                return refused(
+                        versionOf(memberId) == ProtocolVersions.NONE ? Refusal.NOT_CONNECTED : Refusal.TOO_OLD,
+                        "memberId=" + memberId + "; all members must know witnesses: start that node with this release"
+                                + " and without peer.version, or remove it");
+            }
+        }
+        return null;
+    }
+
+    private ChangeException refused(final int refusal, final String details) {
+        return ChangeException.explained(CHANGE, nodeId, refusal, details);
+    }
+
+    private int versionOf(final int memberId) {
+        return memberId == nodeId ? ownVersion : versionOf.applyAsInt(memberId);
+    }
+
+    /** Returns the form of a change that is safe now. While witnesses remain, a full voter leaves only through a joint membership. */
+    MembershipChange safeForm(final MembershipChange change) {
+        final Membership now = raft.membership();
+        final Membership next = after(change);
+        final boolean losesFullVoter =
+                IntStream.of(now.voters()).anyMatch(voterId -> isFullVoter(now, voterId) && !next.isVoter(voterId));
+        return losesFullVoter && next.witnessMask() != 0
+                ? MembershipChange.builder()
+                        .add(change.operation(0), change.nodeId(0))
+                        .transition(Transition.IMPLICIT)
+                        .build()
+                : change;
+    }
+
+    /** Returns the current membership if the change is not possible, because the core reports the reason later. */
+    private Membership after(final MembershipChange change) {
+        try {
+            return MembershipChanger.apply(raft.membership(), change);
+        } catch (final MembershipRefusedException e) {
+            return raft.membership();
+        }
+    }
+
+    private static boolean isFullVoter(final Membership membership, final int memberId) {
+        return membership.isVoter(memberId) && !membership.isWitness(memberId);
+    }
+}

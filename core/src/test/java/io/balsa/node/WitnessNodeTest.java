@@ -1,0 +1,213 @@
+package io.balsa.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.membership.MembershipChange.Operation;
+import io.balsa.disk.StorageException;
+import io.balsa.network.ProtocolVersions;
+import io.balsa.snapshot.SnapshotCopy;
+import io.balsa.snapshot.SnapshotFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The full nodes 1 and 2 have started a cluster, and node 1 leads. Node 3 runs as a witness, but is no member yet. */
+class WitnessNodeTest {
+    private static final Consumer<NodeConfig.Builder> FULL = config -> {};
+    private static final Consumer<NodeConfig.Builder> WITNESS = config -> config.set(NodeSetting.WITNESS, 1);
+    private static final MembershipChange ADD = MembershipChange.of(Operation.ADD_WITNESS, 3);
+    private static final Path WITNESS_DIRECTORY = Path.of("/node-3");
+    /** Enough for several snapshots and segments. */
+    private static final int MANY_COMMANDS = 6_000;
+
+    private final SteppedCluster cluster = new SteppedCluster(config -> config.firstMembers(1, 2)
+            .set(NodeSetting.SEGMENT_BYTES, 64 << 10)
+            .set(NodeSetting.MAX_COMMAND_BYTES, 1 << 10)
+            .set(NodeSetting.SESSION_WINDOW, 1)
+            .set(NodeSetting.SNAPSHOT_ENTRIES, 500)
+            .set(NodeSetting.LOG_TAIL_ENTRIES, 0));
+    private long sessionId;
+
+    @BeforeEach
+    void start() {
+        restart(3, WITNESS);
+        cluster.lead(1);
+        sessionId = cluster.open();
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @Test
+    void shouldStartFromTheHeadOfASnapshotAndShortenItsOwnLog() {
+        write(MANY_COMMANDS);
+
+        cluster.change(ADD);
+        final SnapshotFile received = witnessSnapshot();
+        write(MANY_COMMANDS);
+        final SnapshotFile own = witnessSnapshot();
+        restart(3, WITNESS);
+        cluster.stop(2);
+        write(1);
+
+        assertThat(received.head().writer().nodeId()).isEqualTo(1);
+        assertThat(own.head().writer().nodeId()).isEqualTo(3);
+        assertThat(List.of(received, own)).noneMatch(file -> file.head().hasState());
+        assertThat(cluster.node(3).status().firstIndex())
+                .isGreaterThan(received.head().index() + 1);
+        assertThatThrownBy(() -> SnapshotCopy.verify(cluster.disk(3), own.path(), bytes -> {}))
+                .hasMessageContaining("the snapshot of a witness contains no state");
+    }
+
+    @Test
+    void shouldWaitForTheOnlyNodeThatHasACommittedEntry() {
+        cluster.change(ADD);
+        cluster.cutOff(2, true);
+        write(1);
+        final long index = cluster.node(1).status().commitIndex();
+
+        cluster.stop(1);
+        cluster.cutOff(2, false);
+        for (int cycle = 0; cycle < 10_000; cycle++) {
+            cluster.step();
+        }
+        assertThat(cluster.node(2).status().leaderId()).isZero();
+
+        cluster.start(1, FULL);
+        cluster.await(() -> cluster.node(2).appliedIndex() > index);
+    }
+
+    @Test
+    void shouldRemoveAFullVoterThroughAJointMembership() {
+        cluster.change(ADD);
+        cluster.stop(2);
+
+        final CompletableFuture<Membership> done =
+                cluster.node(1).changeMembership(MembershipChange.of(Operation.REMOVE, 2));
+
+        cluster.await(
+                () -> done.isDone() || cluster.node(1).status().membership().isJoint());
+        assertThat(done).isNotDone();
+        cluster.await(done::isDone);
+        assertThat(done.join()).hasToString("voters=(1 3) witnesses=(3)");
+    }
+
+    @Test
+    void shouldRejectAChangeThatNamesTheWrongKind() {
+        assertThatThrownBy(() -> cluster.change(MembershipChange.of(Operation.ADD_VOTER, 3)))
+                .hasMessageContaining("reason=WITNESS, newId=3; that node runs with the setting witness");
+
+        restart(3, FULL);
+
+        assertThatThrownBy(() -> cluster.change(ADD))
+                .hasMessageContaining("reason=WITNESS, newId=3; that node runs without the setting witness");
+    }
+
+    @Test
+    void shouldRejectAWitnessForASingleFullVoter() {
+        cluster.change(MembershipChange.of(Operation.REMOVE, 2));
+
+        assertThatThrownBy(() -> cluster.change(ADD)).hasMessageContaining("more full voters than witnesses");
+    }
+
+    @Test
+    void shouldNotCountAWitnessForAZone() {
+        cluster.change(ADD);
+        restart(3, WITNESS.andThen(config -> config.set(NodeSetting.ZONE, 2)));
+        restart(2, config -> config.set(NodeSetting.ZONE, 1));
+        restart(1, config -> config.set(NodeSetting.ZONE, 1));
+        assertThatThrownBy(() -> cluster.change(MembershipChange.twoZones(true)))
+                .hasMessageContaining("reason=ZONES");
+
+        restart(3, WITNESS);
+        restart(2, config -> config.set(NodeSetting.ZONE, 2));
+        cluster.change(MembershipChange.twoZones(true));
+    }
+
+    @Test
+    void shouldNotHoldBackANewCommandVersion() {
+        cluster.change(ADD);
+
+        for (int nodeId = 1; nodeId <= 2; nodeId++) {
+            cluster.stop(nodeId);
+            cluster.start(nodeId, 5, FULL);
+        }
+
+        cluster.await(() -> cluster.commandVersion() == 5);
+    }
+
+    @Test
+    void shouldNotUseADirectoryForTheOtherKindOfNode() {
+        cluster.change(ADD);
+        cluster.stop(3);
+
+        assertThatThrownBy(() -> cluster.start(3, FULL))
+                .isInstanceOf(StorageException.class)
+                .hasMessageContaining("data directory belongs to a witness");
+    }
+
+    @Test
+    void shouldStopAWitnessThatTakesThePlaceOfAFullVoter() {
+        restart(3, FULL);
+        cluster.change(MembershipChange.of(Operation.ADD_VOTER, 3));
+        cluster.stop(3);
+        assertThatThrownBy(() -> cluster.start(3, WITNESS))
+                .hasMessageContaining("data directory belongs to a full node");
+
+        cluster.start(3, WITNESS.andThen(config -> config.dataDirectory(Path.of("/empty"))));
+
+        assertThatThrownBy(() -> cluster.await(() -> false))
+                .rootCause()
+                .hasMessageContaining("its id belongs or belonged to a full node");
+    }
+
+    @Test
+    void shouldRejectSettingsThatAWitnessCannotHave() {
+        cluster.stop(3);
+
+        assertRejected(config -> config.firstMembers(1, 2, 3), "a witness cannot be one of the first members");
+        assertRejected(config -> config.archiveDirectory(Path.of("/archive")), "key=archive.dir");
+        assertRejected(config -> config.set(NodeSetting.LEADER_PREFERRED, 3), "key=leader.preferred");
+        assertRejected(config -> config.set(NodeSetting.PEER_VERSION, ProtocolVersions.ZONES), "key=peer.version");
+    }
+
+    private void assertRejected(final Consumer<NodeConfig.Builder> setting, final String message) {
+        assertThatThrownBy(() -> cluster.start(3, WITNESS.andThen(setting)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message);
+    }
+
+    private void restart(final int nodeId, final Consumer<NodeConfig.Builder> settings) {
+        cluster.stop(nodeId);
+        cluster.start(nodeId, settings);
+        for (int cycle = 0; cycle < 100; cycle++) {
+            cluster.step();
+        }
+    }
+
+    /** Commits entries through node 1. Their sequence number does not matter. */
+    private void write(final int count) {
+        final NodeStatus leader = cluster.node(1).status();
+        final long index = leader.lastIndex() + count;
+        for (int i = 0; i < count; i++) {
+            cluster.send(1, sessionId, 1);
+            cluster.step();
+        }
+        cluster.await(() -> leader.commitIndex() >= index);
+    }
+
+    private SnapshotFile witnessSnapshot() {
+        final Path newest = Objects.requireNonNull(SnapshotCopy.newest(cluster.disk(3), WITNESS_DIRECTORY));
+        return SnapshotCopy.describe(cluster.disk(3), newest);
+    }
+}
