@@ -55,6 +55,8 @@ final class BeyondNetwork {
             ends[nodeId] = null;
             for (final End peer : ends) {
                 if (peer != null) {
+                    // The peer learns this later. Until then, its messages must not reach the node's next process.
+                    peer.isUp[nodeId] = false;
                     peer.arrivals.removeIf(arrival -> arrival.from == nodeId);
                     peer.arrivals.add(Arrival.of(nodeId, false));
                 }
