@@ -28,12 +28,13 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Used by io.balsa.kv, the command line, alone. -->
+    <!-- Only the command line uses this. balsa.jar contains it. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+      <optional>true</optional>
     </dependency>
-    <!-- So is this, for what it prints with "json"; and by the scenario runner, a test. -->
+    <!-- The same, for its JSON output. The scenario runner, a test, uses it too. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>

@@ -48,6 +48,13 @@
       <version>${error-prone.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- For the command line in balsa.jar. -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
 
     <!-- A client of etcd. -->
     <dependency>

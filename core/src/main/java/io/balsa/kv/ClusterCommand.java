@@ -8,6 +8,7 @@ public final class ClusterCommand {
 
     /** Runs the command that the arguments name, then exits the JVM. */
     public static void main(final String[] arguments) {
+        CommandLineLibrary.require();
         ClusterProgram.main(arguments);
     }
 }

@@ -22,6 +22,7 @@ public final class KvServer implements Callable<Integer> {
     /** Runs the node until it stops, and returns the exit code. */
     @Override
     public Integer call() {
+        CommandLineLibrary.require();
         return ServerProgram.run(arguments);
     }
 }

@@ -8,6 +8,7 @@ public final class LogCommand {
 
     /** Runs the command that the arguments name, then exits the JVM. */
     public static void main(final String[] arguments) {
+        CommandLineLibrary.require();
         LogProgram.main(arguments);
     }
 }

@@ -1,6 +1,5 @@
 package io.balsa.kv.tools;
 
-import io.balsa.codec.BufferAccess;
 import io.balsa.kv.KvGateways;
 import io.balsa.kv.KvResponseLayout;
 import io.balsa.kv.KvServer;
@@ -87,7 +86,7 @@ public final class ServerProgram implements Callable<Integer> {
         final Properties properties = properties();
         final KvGateways gateways = KvGateways.of(properties);
         final NodeConfig nodeConfig = nodeConfig(properties);
-        final KvStateMachine store = started(ServerProgram::newStore);
+        final KvStateMachine store = started(KvStateMachine::new);
         final RaftNode node = started(() -> RaftNode.launch(nodeConfig, store));
         start(gateways, node, store);
         final AtomicBoolean asked = new AtomicBoolean();
@@ -146,12 +145,6 @@ public final class ServerProgram implements Callable<Integer> {
         System.out.println("node " + node.config().nodeId() + " stopped on request");
         System.out.flush();
         Runtime.getRuntime().halt(node.failure() == null ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE);
-    }
-
-    private static KvStateMachine newStore() {
-        // The state machine uses buffers, and is created before the node makes this check.
-        BufferAccess.check();
-        return new KvStateMachine();
     }
 
     /** Runs a part of the start. Reports a failure without a stack trace. */

@@ -3,7 +3,10 @@ package io.balsa.kv.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.balsa.kv.BackupCommand;
+import io.balsa.kv.ClusterCommand;
 import io.balsa.kv.KvServer;
+import io.balsa.kv.LogCommand;
 import io.balsa.testing.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,8 +15,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a message names the missing flag or variable when the JVM was started without it. */
+/** Tests that a message names the missing flag, library or variable when the JVM was started without it. */
 class KvServerFlagTest {
     @TempDir
     private Path directory;
@@ -31,6 +36,21 @@ class KvServerFlagTest {
 
         assertThat(refusal(new ProcessBuilder(command)))
                 .contains("--add-opens java.base/jdk.internal.misc=ALL-UNNAMED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {KvServer.class, ClusterCommand.class, BackupCommand.class, LogCommand.class})
+    void shouldNameTheLibraryWhenItIsNotOnTheClassPath(final Class<?> program) throws Exception {
+        final List<String> command = ChildJvm.command(List.of(), program, "--help");
+        final int classPath = command.indexOf("-cp") + 1;
+        command.set(classPath, command.get(classPath).replaceAll("picocli-[0-9.]+jar", "missing.jar"));
+
+        final Process process =
+                new ProcessBuilder(command).redirectErrorStream(true).start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("library=info.picocli:picocli; add this dependency");
+        assertThat(process.waitFor()).isNotZero();
     }
 
     /** Containers, cron and systemd start programs with this locale. */
