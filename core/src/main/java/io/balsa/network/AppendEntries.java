@@ -21,6 +21,7 @@ final class AppendEntries {
     private int offset;
     private int length;
     private boolean membershipHeld;
+    private boolean areEmpty;
 
     /** Uses the bytes between the block and the end of the message. */
     AppendEntries wrap(final DirectBuffer buffer, final int offset, final int length) {
@@ -44,6 +45,7 @@ final class AppendEntries {
             final int maxPayloadLength,
             final FrameChecksum checksum) {
         membershipHeld = false;
+        areEmpty = length <= entryCount * EntryFrame.alignedLength(0);
         if (length > 0 && !EntryFrame.areSealed(buffer, offset, length, checksum)) {
             return "an entry is damaged or incomplete";
         }
@@ -63,7 +65,9 @@ final class AppendEntries {
             if (frameLength - EntryFrame.HEADER_LENGTH > maxPayloadLength) {
                 return "entry is longer than the log accepts";
             }
-            membershipHeld |= EntryFrame.type(buffer, frameOffset) == EntryType.MEMBERSHIP;
+            final int type = EntryFrame.type(buffer, frameOffset);
+            membershipHeld |= type == EntryType.MEMBERSHIP;
+            areEmpty &= type != EntryType.WITHHELD;
             frameOffset += EntryFrame.align(frameLength);
         }
         return frameOffset == end ? null : "bytes follow the last entry";
@@ -93,6 +97,11 @@ final class AppendEntries {
     /** Returns whether any entry changes the membership. The entries must have been checked. */
     boolean holdMembership() {
         return membershipHeld;
+    }
+
+    /** Returns whether all entries are empty in the leader's log, and not only in the form for a witness. They must have been checked. */
+    boolean areEmpty() {
+        return areEmpty;
     }
 
     /** Returns the end of the last frame, with its padding. */

@@ -77,8 +77,7 @@ final class AppendMessages {
             entries.replaceWith(witnessEntries);
         }
         // There is always space for empty entries. Only leaders write them, and several can arrive at once.
-        final boolean hasRoom =
-                entries.length() <= entryCount * EntryFrame.alignedLength(0) || log.canTake(entries.length());
+        final boolean hasRoom = entries.areEmpty() || log.canTake(entries.length());
         final int takenCount = hasRoom ? entryCount : heldCount(prevIndex, entriesTerm, entryCount);
         if (takenCount < entryCount) {
             // These entries count as lost. The leader sends them again, and there may be space by then.

@@ -70,6 +70,19 @@ class WitnessNodeTest {
     }
 
     @Test
+    void shouldKeepRunningWithAFullDiskAndCatchUpLater() {
+        cluster.change(ADD);
+        cluster.disk(3).leaveRoom(0);
+
+        write(MANY_COMMANDS);
+        final long index = cluster.node(1).status().commitIndex();
+        assertThat(cluster.node(3).status().lastIndex()).isLessThan(index);
+
+        cluster.disk(3).heal();
+        cluster.await(() -> cluster.node(3).appliedIndex() >= index);
+    }
+
+    @Test
     void shouldWaitForTheOnlyNodeThatHasACommittedEntry() {
         cluster.change(ADD);
         cluster.cutOff(2, true);
