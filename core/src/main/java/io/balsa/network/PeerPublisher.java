@@ -29,7 +29,7 @@ import java.util.function.IntPredicate;
  * write. Entries are never encoded again, so they keep the leader's checksums. Only a witness gets others, see {@link WitnessEntries}.
  *
  * <p>Threading: the thread that calls the transport. Ownership: all buffers belong to this object or to the log, and no caller gets them.
- * Allocates nothing after construction.
+ * Allocates nothing after construction, except while the buffer for witnesses grows.
  */
 public class PeerPublisher {
     /** Length of the longest head of a message, which is that of an append request. */

@@ -245,7 +245,7 @@ final class ClientRequests implements IngressHandler {
         return onTakeSnapshot(connectionId, correlationId, NO_CREDENTIALS);
     }
 
-    /** All nodes accept this request, so an operator can make a backup of any node. */
+    /** Followers accept this request, too, so an operator can make a backup of any node except a witness. */
     @Override
     public boolean onTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
         return canRead()
