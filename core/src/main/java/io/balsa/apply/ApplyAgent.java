@@ -226,7 +226,8 @@ public final class ApplyAgent implements Agent {
      *
      * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}. After {@link #awaitRestore}, any other thread.
      *
-     * @param snapshot at its first byte, with a higher index than {@link #appliedIndex}; it is read to its end but not closed
+     * @param snapshot the snapshot, positioned at its first byte, with a higher index than {@link #appliedIndex}; it is read to its end but
+     *     not closed
      * @throws ApplyException if it is damaged or cannot be loaded
      */
     public void restore(final SnapshotReader snapshot) {

@@ -27,7 +27,7 @@ public final class OfflineBackup {
     private final Disk disk;
     private final LongConsumer progress;
     private final List<RemainingNode> nodes;
-    /** The first node that is no witness. */
+    /** The first node that is not a witness. */
     private final RemainingNode best;
 
     private final RemainingLog log;
@@ -86,8 +86,8 @@ public final class OfflineBackup {
     }
 
     /**
-     * Returns the highest index that a member is known to have had. If this is more than {@link #lastIndex}, entries are missing that may have
-     * been acknowledged. Members whose directories are lost may have had even more.
+     * Returns the highest log index that any member is known to have reached. If this is more than {@link #lastIndex}, entries are missing
+     * that may have been acknowledged. Members whose directories are lost may have had even more.
      */
     public long highestIndex() {
         return nodes.stream().mapToLong(RemainingNode::highestIndex).reduce(lastIndex(), Math::max);

@@ -13,11 +13,11 @@ import java.util.function.BooleanSupplier;
 import org.agrona.collections.MutableLong;
 
 /**
- * The best log that the snapshots and entries of several nodes form together. One node can fill a damaged part of another.
+ * The most complete log that can be built from the snapshots and entries of several nodes. One node can fill a damaged part of another.
  *
- * <p>The log passes through the newest snapshot, because that state was committed. Of the logs that do, the order of elections decides: the higher
- * term of the last entry wins, then the higher index. So if a majority of the voters has remained without damage, it has all acknowledged
- * entries.
+ * <p>The log must agree with the newest snapshot, because that state was committed. If several logs agree with it, the rule of elections
+ * decides: the higher term of the last entry wins, then the higher index. So if a majority of the voters is undamaged, the chosen log has
+ * all acknowledged entries.
  *
  * <p>Threading: one owner; blocks for the disk.
  */

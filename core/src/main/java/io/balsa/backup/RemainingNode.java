@@ -19,11 +19,11 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /**
- * What the data directory of a node still contains: snapshots, and the log up to the first damage after them. {@link OfflineBackup} joins
- * the best parts of all nodes.
+ * The usable content of a node's data directory: snapshots, and the log up to the first damage after them. {@link OfflineBackup} joins the
+ * best parts of all nodes.
  *
- * <p>The order is that of elections: the higher term of the last entry wins, then the higher index. So if a majority of the members has
- * remained, the first one has all acknowledged entries. If it is a witness, it has only their indexes and terms.
+ * <p>Nodes are sorted by the rule of elections: the higher term of the last entry wins, then the higher index. So if a majority of the
+ * members has remained, the first node has all acknowledged entries. If it is a witness, it has only their indexes and terms.
  *
  * @param directory the data directory
  * @param identity the node that owns it
@@ -132,7 +132,7 @@ public record RemainingNode(
         return newest(snapshots);
     }
 
-    /** Returns the last entry in the first of some snapshots. */
+    /** Returns the last entry of the newest snapshot, which is the first one in the list. */
     static NewestSnapshot newest(final List<SnapshotFile> snapshots) {
         return snapshots.isEmpty()
                 ? NewestSnapshot.NONE

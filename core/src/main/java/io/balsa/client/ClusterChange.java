@@ -64,9 +64,9 @@ public final class ClusterChange {
     }
 
     /**
-     * Requires or lifts the rule that a commit needs voters in two zones. To require it, all members must run and have the setting {@code zone}.
-     * It can be lifted while a zone is away, as long as a majority runs. From the request on, writes may be in only one zone, even if the request
-     * fails.
+     * Turns the two-zone rule on or off. With this rule, a commit needs voters in two zones. To turn it on, all members must run and have
+     * the setting {@code zone}. To turn it off, a majority must run; a zone may be unreachable. As soon as you request to turn it off,
+     * writes may be stored in only one zone, even if the request fails.
      *
      * @return the members after the change, such as {@code voters=(1 2 3) two_zones}
      * @throws ClientException as for {@link #send}

@@ -114,7 +114,7 @@ public final class StatusProbe implements AutoCloseable {
     /**
      * Requests the status. Connects first if there is no connection, or if it broke since the last request.
      *
-     * @param timeout 1 ms to 1 day
+     * @param timeout time limit, 1 ms to 1 day
      * @throws ConnectionRefusedException if the node belongs to another cluster or serves too many clients
      * @throws ClientException if the node does not answer in time, or the thread is interrupted; it stays interrupted
      */
@@ -150,7 +150,7 @@ public final class StatusProbe implements AutoCloseable {
      *
      * @param index index of the snapshot, as in {@link StatusReport#snapshotIndex}
      * @param offset offset in the file, in bytes
-     * @param timeout 1 ms to 1 day
+     * @param timeout time limit, 1 ms to 1 day
      * @throws RequestRejectedException if this client may not administer the cluster, see {@link #credentials}
      * @throws ClientException if the node does not answer in time, cannot read the file, or no longer keeps it; the message has the reason
      */
@@ -162,7 +162,7 @@ public final class StatusProbe implements AutoCloseable {
     }
 
     /**
-     * Returns the client addresses of the other members, as {@code host:port} by node id. The node has named them when this probe last
+     * Returns the client addresses of the other members, as {@code host:port} by node id. The node reported them when this probe last
      * connected. Empty before the first request, and for a node of an older release.
      */
     public SortedMap<Integer, String> otherMembers() {

@@ -17,7 +17,8 @@ import io.balsa.monitoring.TimeDistribution;
  * @param commitIndex highest index known to be committed
  * @param appliedIndex highest index applied
  * @param snapshotIndex index of the newest complete snapshot, 0 for none
- * @param failedSnapshotIndex index of the last failed snapshot; 0 if none has failed since one was requested
+ * @param failedSnapshotIndex index of the last failed snapshot; 0 if none has failed since one was requested. A later snapshot does not
+ *     reset it, so compare it with {@code snapshotIndex}
  * @param syncMode when the node syncs log writes to disk
  * @param processId process id in the operating system
  * @param uptimeMs time since the start, in milliseconds
@@ -28,7 +29,8 @@ import io.balsa.monitoring.TimeDistribution;
  * @param slowSyncs number of syncs that took longer than 10 ms
  * @param slowSyncNs total time of the slow syncs, in nanoseconds
  * @param mappedBytes bytes of the log files that are mapped into memory; the kernel keeps the most recently used parts in RAM
- * @param offHeapBytes memory outside the heap: the append buffer and the offset index of the log, and the replies kept for clients
+ * @param offHeapBytes memory outside the heap: the append buffer and the offset index of the log, and the replies kept for clients. It does
+ *     not include the memory of the state machine
  * @param commands number of commands applied
  * @param queries number of queries answered
  * @param elections number of terms in which the node was leader
@@ -42,7 +44,7 @@ import io.balsa.monitoring.TimeDistribution;
  * @param newestCommandVersion newest version of commands that the node supports. A new version becomes active once all members support it
  * @param commitTimes times that commands needed until a majority had stored them, measured by this node while it was the leader
  * @param syncTimes times of the log syncs
- * @param stateAgeNs time since the node's state contained everything that was committed, in nanoseconds; -1 if not known
+ * @param stateAgeNs time since the node's state was last known to be up to date, in nanoseconds; -1 if not known
  * @param stateDifference members whose state differs from that of the node
  * @param zone zone of the node, 0 for none
  * @param needsTwoZones whether commits need voters in two zones, as far as the node has applied the log
@@ -88,7 +90,7 @@ public record StatusReport(
         int zone,
         boolean needsTwoZones,
         boolean isWitness) {
-    /** Creates a report that has no log origin, command versions, times, state differences or zones, of a node that is no witness. */
+    /** Creates the report of a full node, without log origin, command versions, times, state differences or zones. */
     public StatusReport(
             final long clusterId,
             final int nodeId,

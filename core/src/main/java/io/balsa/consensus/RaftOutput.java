@@ -3,8 +3,8 @@ package io.balsa.consensus;
 /**
  * Receives the outputs of {@link Raft#drain}, in the order of these methods.
  *
- * <p>The core calls a {@code send} method only after the promise of the message is durable. So an implementation can execute each call
- * immediately. If a {@code send} method returns false, the message was not accepted, for example because there is no connection or the
+ * <p>The core calls a {@code send} method only after the state that the message reports is durable. So an implementation can execute each
+ * call immediately. If a {@code send} method returns false, the message was not accepted, for example because there is no connection or the
  * queue is full. A later drain offers it again if it still makes sense. An accepted message may be lost.
  *
  * <p>Methods with a default belong to optional features. With the defaults, the node offers no snapshots, followers cannot read, and some
@@ -22,10 +22,9 @@ public interface RaftOutput {
     void onHardState(long sequence, long term, int votedFor);
 
     /**
-     * Reports that this node has lost entries up to {@code index}, which the leader or another member knows about. The disk was replaced by
-     * an older state, emptied, or partly lost. The node does not take part in elections until it has these entries again, and also a
-     * committed entry of the current leader's term. The node may have lost even more entries, and that leader has all of them (paper,
-     * 5.4.3).
+     * Reports that this node has lost entries up to {@code index}, according to the leader or another member. The disk was replaced by an
+     * older state, emptied, or partly lost. The node does not take part in elections until it has these entries again, and also a committed
+     * entry of the current leader's term. The node may have lost even more entries, and that leader has all of them (paper, 5.4.3).
      *
      * <p>The caller must store the index durably until {@link RaftStatus#mayVote}, and pass it to {@link RecoveredState#votingFrom} at the
      * next start.

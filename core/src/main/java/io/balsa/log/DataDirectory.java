@@ -34,8 +34,8 @@ import org.agrona.CloseHelper;
  * </pre>
  *
  * <p>In a new directory, the identity is written first, marked as incomplete. Hard state and an empty log follow, and then the mark is
- * removed. After a crash in between, the next start begins again; the node has promised nothing yet. Once the mark is gone, a missing file
- * means lost data, and the node does not start.
+ * removed. After a crash in between, the next start begins again; the node has not voted or acknowledged anything yet. Once the mark is
+ * gone, a missing file means lost data, and the node does not start.
  *
  * <p>Threading: one owner. Errors: {@link StorageException} with one line that says what to do.
  */
@@ -50,7 +50,10 @@ public final class DataDirectory implements AutoCloseable {
     private final LogConfig config;
     private final DiskLock lock;
     private final StorageIdentity identity;
-    /** The marks stay open. All nodes set them for the same entry, so a lack of file descriptors would stop the whole cluster. */
+    /**
+     * These files stay open. All nodes write them at the same log entry. If they had to open them then, a lack of file descriptors could
+     * stop the whole cluster.
+     */
     private final IndexMark.Writer catchUpMark;
 
     private final IndexMark.Writer membershipMark;
@@ -176,7 +179,7 @@ public final class DataDirectory implements AutoCloseable {
      * Finds the origin of a log.
      *
      * @param log the recovered log of this directory
-     * @param random provides the number for a new origin; 0 leaves that to another leader
+     * @param random provides the number for a new origin; if it returns 0, another leader chooses the origin
      */
     public LogOrigin openOrigin(final SegmentedLog log, final LongSupplier random) {
         return new LogOrigin(log, OriginMark.read(disk, path, identity), random, this::noteOrigin);
@@ -209,7 +212,7 @@ public final class DataDirectory implements AutoCloseable {
     /**
      * Durably records that the node acknowledged entries up to an index but no longer has them.
      *
-     * @param index not below {@link #mustCatchUpTo}
+     * @param index the last lost index, not below {@link #mustCatchUpTo}
      */
     public void mustCatchUp(final long index) {
         mark(catchUpMark, index, 0);

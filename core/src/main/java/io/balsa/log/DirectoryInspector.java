@@ -97,7 +97,7 @@ public final class DirectoryInspector {
     }
 
     /**
-     * Inspects a damaged log in the same way as a repair: ignores damage if the newest snapshot contains all entries up to it. The log then
+     * Inspects a damaged log in the same way as a repair: damage is ignored if the newest snapshot covers the damaged entries. The log then
      * begins after the damage.
      */
     public static LogInspection inspectBehind(final Disk disk, final Path directory, final NewestSnapshot snapshot) {

@@ -80,7 +80,8 @@ final class AppendMessages {
         final boolean hasRoom = entries.areEmpty() || log.canTake(entries.length());
         final int takenCount = hasRoom ? entryCount : heldCount(prevIndex, entriesTerm, entryCount);
         if (takenCount < entryCount) {
-            // These entries count as lost. The leader sends them again, and there may be space by then.
+            // Ignore the entries, as if the message were lost. The leader sends them again, and there may be space by
+            // then.
             counters.increment(NetworkCounter.APPENDS_WITHOUT_ROOM);
             if (takenCount == 0) {
                 if (origins.mayFollow(from, term, prevIndex, prevTerm)) {

@@ -14,7 +14,7 @@ public interface IndexReportHandler {
     void onPeerConnected(int peerId);
 
     /**
-     * A peer sends the state of its log, and what it remembers.
+     * A peer reports the state of its own log, and how much of the log this node has had.
      *
      * @param heldIndex up to this index, the peer has the log on disk and knows that it is committed
      * @param rememberedIndex the highest {@code heldIndex} that the peer has ever received from this node, 0 for none
@@ -25,7 +25,7 @@ public interface IndexReportHandler {
     /**
      * A peer reports its zone, directly before its index. A peer without a zone reports none.
      *
-     * @param zone from 1
+     * @param zone number of the zone, from 1
      */
     default void onZone(final int from, final int zone) {}
 }

@@ -10,8 +10,8 @@ import io.balsa.consensus.membership.Membership;
  * <p>A message that needs a newer version is not sent to a node with an older one. {@link Transport#version} returns the version for a
  * node.
  *
- * @param oldest inclusive, from 1
- * @param newest inclusive
+ * @param oldest oldest supported version, inclusive, from 1
+ * @param newest newest supported version, inclusive
  */
 public record ProtocolVersions(int oldest, int newest) {
     /** No version. */

@@ -23,7 +23,7 @@ final class WitnessEntries {
     private static final int WITHHELD_LENGTH = EntryFrame.alignedLength(0);
 
     private final FrameChecksum checksum = new FrameChecksum();
-    /** For the log, whose buffers change. A {@link FrameChecksum} would allocate memory each time. */
+    /** Computes the checksums for entries of the log, whose buffers change. A {@link FrameChecksum} would allocate memory each time. */
     private final CRC32C crc = new CRC32C();
 
     private ByteBuffer bytes = ByteBuffer.allocateDirect(0);

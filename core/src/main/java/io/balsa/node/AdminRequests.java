@@ -74,7 +74,7 @@ final class AdminRequests {
     /**
      * Requests a learner for a node that does not run yet, see {@link Newcomers}.
      *
-     * @param wantedId 0 for any
+     * @param wantedId id for the new node, 0 for any
      * @return completes with the settings of the node
      */
     CompletableFuture<String> join(final int wantedId) {

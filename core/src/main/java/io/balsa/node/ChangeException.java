@@ -87,7 +87,7 @@ public final class ChangeException extends RuntimeException {
                 Refusal.ZONES);
     }
 
-    /** The change has ended because another one has removed a node that was to become a voter. */
+    /** The change has failed because another change has removed the new voter. */
     static ChangeException overruled(final String what, final int nodeId) {
         return new ChangeException(
                 what + " refused: nodeId=" + nodeId

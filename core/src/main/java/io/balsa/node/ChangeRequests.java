@@ -85,8 +85,9 @@ final class ChangeRequests {
     }
 
     /**
-     * Delays a change that only an old state permits. After a restart, that state may not contain any users yet. The client repeats the request.
-     * A transfer is not delayed, because it may be the only way to replace a leader that cannot commit.
+     * Delays a change while the state of this leader may be outdated, because the permission check needs the current state. After a
+     * restart, the state may not contain any users yet. The client repeats the request. A transfer is not delayed, because it may be the
+     * only way to replace a leader that cannot commit.
      */
     private @Nullable Outcome delay(final int operation) {
         if (operation == ClusterOperation.LEAD.value()) {
@@ -137,7 +138,7 @@ final class ChangeRequests {
 
     /**
      * Removes a node. A leader first transfers its leadership, and the next leader removes it. So the cluster is not without a leader for
-     * an election timeout. A leader that must refuse its removal stays leader.
+     * an election timeout. If the removal is not allowed, the leader stays leader.
      */
     private CompletableFuture<?> remove(final int targetId) {
         final MembershipChange removal = MembershipChange.of(Operation.REMOVE, targetId);

@@ -98,8 +98,7 @@ final class ClientRequests implements IngressHandler {
     int startCycle() {
         final int count = clock.startCycle();
         if (clock.isBlocked()) {
-            // This counts like a rejected write, so that another node becomes leader. Perhaps no client writes
-            // anything.
+            // Treat this like a rejected write, so that another node becomes leader even if no client writes anything.
             hasRoom(clock.entryBytes());
         }
         return count;
@@ -167,7 +166,7 @@ final class ClientRequests implements IngressHandler {
 
     /**
      * Returns whether all members apply the response limit in the log. A member of an older release ignores it and would store different
-     * responses. A member that is not connected may be one.
+     * responses. A member that is not connected may run such a release.
      */
     private boolean doAllLimitResponses() {
         final Membership members = raft.membership();
@@ -283,7 +282,7 @@ final class ClientRequests implements IngressHandler {
         return true;
     }
 
-    /** A follower asks its leader to confirm reads (dissertation, 6.4). */
+    /** Returns whether this node can serve reads. A follower asks its leader to confirm reads (dissertation, 6.4). */
     private boolean canRead() {
         return !closing && !proof.isWitness() && proof.canAsk();
     }
@@ -312,7 +311,7 @@ final class ClientRequests implements IngressHandler {
         return true;
     }
 
-    /** Sets whether writes are rejected because the other members store none, as for a full disk. */
+    /** Sets whether writes are rejected because the other members store no entries. Clients get the same status as for a full disk. */
     void refuseWrites(final boolean isRefusing) {
         othersFull = isRefusing;
     }

@@ -6,9 +6,9 @@ import io.balsa.consensus.Raft;
 import io.balsa.monitoring.TimeHistogram;
 
 /**
- * The requests of clients and operators on their way in, and the answers on their way out.
+ * Receives the requests of clients and operators, and sends the answers.
  *
- * <p>For each request, it measures the longest time that the request may have waited: since the last cycle that left no request behind.
+ * <p>For each request, it measures an upper limit of the waiting time. This is the time since the last cycle that emptied the ingress ring.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -91,7 +91,7 @@ final class ClientTraffic {
         return queueTimes;
     }
 
-    /** Sends the answers, which include those to all commands up to an index. */
+    /** Sends the waiting answers. All commands up to the given index are then answered. */
     int answer(final long nowNs, final long appliedIndex) {
         final int answered = changes.doWork() + port.doWork(nowNs);
         stageTimes.reach(CommandStage.ANSWERED, appliedIndex);

@@ -67,7 +67,7 @@ final class CyclePace {
         return arrivals.await(untilNextTickNs());
     }
 
-    /** Returns the time of this cycle. Reports the last cycle if it was long, because the node answered no member and no client meanwhile. */
+    /** Returns the time of this cycle. If the last cycle was long, reports it as a stall. */
     long beginCycle() {
         final long nowNs = clock.nanoTime();
         if (!wasIdle && nowNs - cycleStartNs >= FlightEvents.STALL_NS && cycleStartNs != 0) {
@@ -89,7 +89,7 @@ final class CyclePace {
         return ticks.untilNextNs(clock.nanoTime());
     }
 
-    /** After a wait without result, the thread waits again and does not spin. */
+    /** Returns whether the thread spins instead of waiting. After a wait without result, the thread waits again and does not spin. */
     private boolean spins() {
         return spinNs > 0 && clock.nanoTime() - idleSinceNs < spinNs;
     }

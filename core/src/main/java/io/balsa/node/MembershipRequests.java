@@ -129,7 +129,10 @@ final class MembershipRequests {
         zoneRule.suspendForFirstCommit();
     }
 
-    /** Returns whether the voters after a change would have a connected majority, and the zones that they need. */
+    /**
+     * Returns whether a majority of the voters after a change is connected. If commits need two zones, these voters must also be in two
+     * zones.
+     */
     boolean leavesQuorum(final MembershipChange wanted) {
         return neededId(wanted, isConnected) == 0 && zoneRule.allows(wanted);
     }
@@ -176,7 +179,7 @@ final class MembershipRequests {
         return isSafe ? 0 : missingId;
     }
 
-    /** Returns the id of a voter that lacks entries up to an index, and that the majority would need after a change; 0 for none. */
+    /** Returns the id of a voter that is behind the given index, if the majority after a change would need it; otherwise 0. */
     private int neededId(final MembershipChange wanted, final long index) {
         return neededId(wanted, memberId -> {
             final int slot = raft.membership().slotOf(memberId);
@@ -350,7 +353,7 @@ final class MembershipRequests {
         });
     }
 
-    /** Returns whether a former quorum may no longer be sufficient or necessary. A joint membership needs both majorities. */
+    /** Returns whether a change alters which sets of voters form a quorum. A joint membership needs both majorities. */
     private static boolean changesQuorum(final Membership before, final Membership now) {
         if (before.needsTwoZones() != now.needsTwoZones()) {
             return true;

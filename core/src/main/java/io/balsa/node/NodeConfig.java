@@ -287,7 +287,9 @@ public final class NodeConfig {
         BufferSizes.complete(numbers);
     }
 
-    /** An operator who empties the data directory must not lose the archive with it. */
+    /**
+     * Checks that the archive is outside the data directory. An operator who empties the data directory must not lose the archive with it.
+     */
     private void checkArchive(final Path directory) {
         final Path archive = directory.toAbsolutePath().normalize();
         final Path data = dataDirectory.toAbsolutePath().normalize();

@@ -174,7 +174,7 @@ final class NodeEvents {
     static void caughtUp(final int nodeId, final long index) {
         log(
                 System.Logger.Level.INFO,
-                "node {0} holds again what it had acknowledged, and votes: index={1}",
+                "node {0} has all acknowledged entries again, and votes: index={1}",
                 nodeId,
                 index);
     }
@@ -208,7 +208,7 @@ final class NodeEvents {
     static void syncStalled(final int nodeId, final long forMs) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} steps down, its disk is too slow to lead with: a sync has taken {1} ms",
+                "node {0} steps down, because its disk is too slow: a sync has taken {1} ms",
                 nodeId,
                 forMs);
     }

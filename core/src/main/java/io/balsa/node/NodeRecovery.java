@@ -154,9 +154,8 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Returns the highest index that this node knows to be committed, 0 for none. The stored index may belong to another log, if the log
-     * was damaged, replaced by an older copy, or copied at another time. The log may then contain entries at this index that were replaced
-     * later.
+     * Returns the highest index that this node knows to be committed, 0 for none. The stored index is not always usable: the log may have
+     * been damaged, replaced by an older copy, or copied at another time. The log may then have an uncommitted entry at this index.
      */
     private long committedIndex(final TermTable terms) {
         if (mustCatchUpTo != 0) {

@@ -13,16 +13,16 @@ public enum NodeSetting {
     TICK_MS("tick.ms", 10, 1, 10_000, "milliseconds per tick"),
     /** The random election timeout is between this number of ticks and twice this number. */
     ELECTION_TICKS("election.ticks", 40, 2, 100_000, "ticks without a leader before a node starts an election"),
-    /** Must be below {@link #ELECTION_TICKS}. */
+    /** Number of ticks between two heartbeats. Must be below {@link #ELECTION_TICKS}. */
     HEARTBEAT_TICKS("heartbeat.ticks", 8, 1, 100_000, "ticks between a leader's heartbeats"),
     /**
-     * This node gets the leadership back some seconds after it has returned and has the whole log. The setting should be the same on all
-     * nodes. 0: leadership stays where it is.
+     * Id of the preferred leader. That node becomes leader some seconds after it is connected and has the whole log. The setting should be
+     * the same on all nodes. 0: leadership stays where it is.
      */
     LEADER_PREFERRED("leader.preferred", 0, 0, Integer.MAX_VALUE, "id of the node that should be leader, 0 for none"),
     /**
-     * Nodes that may be lost together, such as those in one data centre, get the same number. It matters only while commits need two zones, see
-     * {@link io.balsa.consensus.membership.MembershipChange#twoZones}. 0: the node counts for no zone.
+     * Number of this node's zone. Nodes that may be lost together, such as those in one data centre, get the same number. It matters only
+     * while commits need two zones, see {@link io.balsa.consensus.membership.MembershipChange#twoZones}. 0: the node belongs to no zone.
      */
     ZONE("zone", 0, 0, Integer.MAX_VALUE, "number of the data centre or rack of this node, 0 for none"),
     /**
@@ -40,11 +40,13 @@ public enum NodeSetting {
     APPEND_BUFFER_BYTES("append.buffer.bytes", 4 << 20, 64 << 10, 256 << 20, "bytes of entries not yet written"),
     /** Maximum length of a command or query. */
     MAX_COMMAND_BYTES("max.command.bytes", 64 << 10, 16, EntryFrame.MAX_COMMAND_LENGTH, "bytes in a command or query"),
-    /** Maximum length of a response. The value of the leader limits stored responses, see the package {@code io.balsa.apply}. */
+    /**
+     * Maximum length of a response. For responses to commands, all nodes use the leader's value, see the package {@code io.balsa.apply}.
+     */
     MAX_RESPONSE_BYTES("max.response.bytes", 64 << 10, 16, 8 << 20, "bytes in a response"),
-    /** A power of two. A command may use an eighth of it. */
+    /** Size of the buffer for requests, a power of two. One command may use an eighth of it. */
     INGRESS_RING_BYTES("ingress.ring.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes of the ring before consensus"),
-    /** A power of two. A response may use an eighth of it. */
+    /** Size of the buffer for responses, a power of two. One response may use an eighth of it. */
     EGRESS_RING_BYTES("egress.ring.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes of the ring before the gateway"),
     /** Buffer for queries that wait to be executed. */
     READ_QUEUE_BYTES("read.queue.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes of queries that wait to be executed"),
@@ -54,11 +56,16 @@ public enum NodeSetting {
     APPLY_BATCH("apply.batch", 1024, 1, 1 << 20, "entries applied per duty cycle"),
     /** Maximum number of unanswered commands per client session. */
     SESSION_WINDOW("session.window", 1024, 1, 1 << 16, "unanswered commands per client session"),
-    /** If there are more sessions, the least recently used one is evicted. */
+    /** Maximum number of client sessions. If there are more, the least recently used one is evicted. */
     MAX_SESSIONS("session.max", 1024, 1, 1 << 20, "client sessions"),
-    /** Stored replies that clients have not acknowledged. If they need more memory, the least recently used session is evicted. */
+    /**
+     * Memory for stored replies that clients have not acknowledged. If they need more memory, the least recently used session is evicted.
+     */
     SESSION_REPLY_BYTES("session.reply.bytes", 256 << 20, 64 << 10, 1L << 40, "bytes of stored replies"),
-    /** Avoids wake-ups but uses a core per thread. If it is at least the length of a tick, the duty cycle never sleeps. */
+    /**
+     * Time in microseconds that an idle thread spins before it sleeps. Spinning avoids wake-ups, but uses a core per thread. If it is at
+     * least the length of a tick, the duty cycle never sleeps.
+     */
     IDLE_SPIN_US("idle.spin.us", 0, 0, 1_000_000, "microseconds without work before a thread sleeps"),
     /** Maximum number of log syncs at the same time, in {@link ThreadingMode#SHARED}. */
     SYNC_THREADS("sync.threads", 1, 1, LogSyncAgent.MOST_THREADS, "threads that sync the log"),
@@ -84,12 +91,12 @@ public enum NodeSetting {
     EAGER_COMMIT("commit.eager", 0, 0, 1, "1 to send a new commit index immediately"),
     /** 1: a leader applies committed entries before they are durable on its own disk (dissertation, 10.2.1). */
     APPLY_BEFORE_PERSIST("apply.before.persist", 1, 0, 1, "1 to let a leader apply before its own sync"),
-    /** 0: the node takes no snapshots and keeps the whole log. */
+    /** Number of applied entries between two snapshots. 0: the node takes no snapshots and keeps the whole log. */
     SNAPSHOT_ENTRIES("snapshot.entries", 1_000_000, 0, Long.MAX_VALUE / 2, "entries applied between snapshots"),
     /**
      * Length of the log after which a snapshot is taken, even if {@link #SNAPSHOT_ENTRIES} is not reached. With large entries, the log
-     * stays shorter and the node restarts faster. Counts whole segments. If the last snapshot is larger than this value, its length is used
-     * instead.
+     * stays shorter and the node restarts faster. The length is counted in whole segments. If the last snapshot is larger than this value,
+     * its length is used instead.
      */
     SNAPSHOT_LOG_BYTES(
             "snapshot.log.bytes",
@@ -97,7 +104,10 @@ public enum NodeSetting {
             64 << 10,
             1L << 50,
             "bytes of log between snapshots, or as many as the last one has"),
-    /** If a follower misses more entries than this, it may get a snapshot instead of entries. */
+    /**
+     * Number of entries that the log keeps although all snapshots contain them. A follower that misses more entries may get a snapshot
+     * instead.
+     */
     LOG_TAIL_ENTRIES("log.tail.entries", 100_000, 0, Long.MAX_VALUE / 2, "entries to keep that all snapshots contain"),
     /**
      * Number of snapshots to keep, including the newest one. The log after the oldest one is kept, too. If the newest snapshot is damaged,
@@ -107,7 +117,7 @@ public enum NodeSetting {
     SNAPSHOT_RETAINED("snapshot.retained", 2, 1, 1_000, "snapshots to keep, with the log after the oldest one"),
     /** Length of the parts in which snapshots are checked, requested and sent. */
     SNAPSHOT_CHUNK_BYTES("snapshot.chunk.bytes", 128 << 10, 4 << 10, 256 << 10, "bytes per chunk of a snapshot"),
-    /** Limits the load on the disk, which the log uses, too. */
+    /** Maximum speed for writing snapshots, in bytes per second. The limit leaves disk bandwidth for the log. */
     SNAPSHOT_WRITE_BYTES(
             "snapshot.write.bytes.per.second", 64 << 20, 1 << 20, 1L << 40, "bytes per second for writing snapshots"),
     /** 1: a node that needs a snapshot asks other followers first, to reduce the load on the leader. */
@@ -115,9 +125,15 @@ public enum NodeSetting {
     /** Total bandwidth for all nodes that receive snapshots. */
     SNAPSHOT_SEND_BYTES(
             "snapshot.send.bytes.per.second", 64 << 20, 1 << 20, 1L << 40, "bytes per second for sending snapshots"),
-    /** Limits how far back the archive reaches, see {@link NodeConfig#archiveDirectory}. The node deletes the oldest files. */
+    /**
+     * Maximum size of the archive in bytes, which limits how far back it reaches; see {@link NodeConfig#archiveDirectory}. The node deletes
+     * the oldest files.
+     */
     ARCHIVE_BYTES("archive.bytes", 16L << 30, 1 << 20, 1L << 50, "bytes to keep in archive.dir"),
-    /** 0: no limit. Commits also wait for the syncs of followers, so the leader also steps down if these store nothing for this time. */
+    /**
+     * A leader steps down if one sync takes longer than this, in milliseconds. 0: no limit. The same time limit applies if its followers
+     * store no entries, because commits also wait for their syncs.
+     */
     SYNC_STALL_MS("sync.stall.ms", 5_000, 0, 3_600_000, "milliseconds in one sync after which a leader steps down"),
     /**
      * The nodes compare their states at each multiple of this number, if the state machine has a {@link StateMachine#quickHash}. It should be
@@ -129,11 +145,11 @@ public enum NodeSetting {
             0,
             Long.MAX_VALUE / 2,
             "entries applied between comparisons of the members' states, 0 for none"),
-    /** Limits the address space for the log. */
+    /** Maximum number of log segments that are mapped into memory. This limits the address space of the log. */
     MAPPED_SEGMENTS("log.mapped.segments", 64, 4, 1 << 16, "log segments mapped at a time"),
     /**
-     * With an older version, the node behaves like an older release for the other members. During an upgrade, new features then stay off
-     * until the operator removes this setting. 0: the newest version.
+     * Newest version of the peer protocol that the node uses. With an older version, the node behaves like an older release for the other
+     * members. During an upgrade, new features then stay off until the operator removes this setting. 0: the newest version.
      */
     PEER_VERSION(
             "peer.version",
@@ -142,8 +158,9 @@ public enum NodeSetting {
             ProtocolVersions.SPOKEN.newest(),
             "newest version of the peer protocol to use, 0 for the newest one"),
     /**
-     * While this setting is lower on any node, no member activates a newer command version, see {@link StateMachine#commandVersion}. So all
-     * nodes can still return to an older build. It does not change a version that is already active.
+     * Newest command version that this node accepts. No member activates a version above the lowest value of all nodes, see
+     * {@link StateMachine#commandVersion}. So all nodes can still return to an older build. It does not change a version that is already
+     * active.
      */
     MAX_COMMAND_VERSION(
             "max.command.version",
@@ -157,9 +174,12 @@ public enum NodeSetting {
     PEER_RECEIVE_BYTES("peer.receive.bytes", 1 << 20, 64 << 10, 1 << 30, "bytes of a peer's receive buffer"),
     /** 0: a node that accepts connections without TLS from other machines logs a warning at its start. */
     NETWORK_TRUSTED("network.trusted", 0, 0, 1, "1 if everyone who can reach the ports may have full access"),
-    /** 0: the node has no such port. Otherwise it listens on the same address as the client port. */
+    /** HTTP port for metrics and health checks, 0 for none. The node listens on the same address as the client port. */
     MONITORING_PORT("monitoring.port", 0, 0, 65_535, "port for Prometheus and health checks, 0 for none"),
-    /** 0: no stage times are recorded. Otherwise the newest ones are in the file {@link StageFile#NAME} of the data directory. */
+    /**
+     * Number of samples of stage times to keep, 0 for none. The newest samples are in the file {@link StageFile#NAME} of the data
+     * directory.
+     */
     STAGE_CAPACITY("stages.capacity", 0, 0, 1 << 22, "samples of stage times to keep, 0 to record none"),
     /** Stage times are recorded for commands whose log index is a multiple of this number. */
     STAGE_EVERY("stages.every", 1, 1, 1 << 20, "commands per sample of stage times");

@@ -30,7 +30,10 @@ final class PartSettings {
         return ProtocolVersions.upTo(config.getInt(NodeSetting.PEER_VERSION));
     }
 
-    /** Returns the newest command version of the node. Releases with an older peer protocol have no command versions. */
+    /**
+     * Returns the newest command version of the node. If {@code peer.version} is set to a protocol without command versions, the result is
+     * 0.
+     */
     static int newestCommandVersion(final NodeConfig config, final StateMachine stateMachine) {
         if (config.isOn(NodeSetting.WITNESS)) {
             return IndexReportHandler.WITNESS;

@@ -29,7 +29,7 @@ final class PeerReports implements IndexReportHandler {
     /** Command version of a connected peer that has not reported one yet. */
     private static final int UNHEARD = -1;
 
-    /** What this node and another one have reported on their current connection. */
+    /** The state of the reports on the current connection with one peer. */
     private static final class Peer {
         private final int nodeId;
         private final PeerIndexes.HeldIndex held;

@@ -4,7 +4,8 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftOutput;
 
 /**
- * Gives the consensus core its time, and drains it. Some work must be done before the core sends any message, see {@link #drain}.
+ * Passes ticks and the current time to the consensus core, and drains it. Some work must be done before the core sends any message, see
+ * {@link #drain}.
  *
  * <p>Threading: the consensus duty cycle.
  */

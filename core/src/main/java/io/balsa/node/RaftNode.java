@@ -172,9 +172,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * Sends a command to the cluster, which commits and applies it exactly once. Any node may be the leader. The command is checked like
      * that of any other client, but reaches this node through memory.
      *
-     * <p>The future completes like that of {@link io.balsa.client.BalsaClient#commandAsync}, on a thread that all nodes of this process
-     * share for their requests. A {@linkplain io.balsa.client.BalsaClient#of separate client} has its own thread and also offers blocking
-     * calls.
+     * <p>The future completes like that of {@link io.balsa.client.BalsaClient#commandAsync}, on one thread that all such requests to this
+     * node share. A {@linkplain io.balsa.client.BalsaClient#of separate client} has its own thread and also offers blocking calls.
      *
      * <p>Do not call this method from the state machine. Each node applies each command, and again after a restart, so the new command
      * would be submitted many times.
@@ -272,8 +271,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * and the same {@link NodeConfig#firstMembers} as the others. {@link io.balsa.client.ClusterChange#join} provides its id and settings.
      *
      * <p>When the future is complete, a majority of the new voters knows that the change is committed. Nodes that are no longer voters may
-     * then be closed, including this one. The others will have a leader as long as a majority of them runs. So each new voter that is
-     * needed for a majority has the whole log by then.
+     * then be closed, including this one. The others will have a leader as long as a majority of them runs. This is possible because each
+     * new voter that a majority needs has the whole log by then.
      *
      * <p>A new voter is a learner until it has the whole log. The change is rejected if the node is not connected for an election timeout,
      * or stores nothing for several election timeouts. The node may then stay a learner.
@@ -425,8 +424,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Starts the thread that calls the policy. The policy may end the process. The shutdown then waits until the node is closed, and closing
-     * waits for the current thread.
+     * Starts the thread that calls the policy. A separate thread avoids a deadlock: if the policy ends the process, a shutdown hook closes
+     * the node and waits for the node's threads.
      */
     private void tellFailureOnAnotherThread() {
         boolean isStarted = false;

@@ -10,9 +10,10 @@ import org.agrona.concurrent.NanoClock;
 /**
  * Decides whether the state of this node is new enough to answer a query without sending messages; see {@link ReadMode}.
  *
- * <p>For queries with a maximum age, this node must know a time at which its state contained everything committed. So it notes the time and
- * requests a read from the core, like for a linearizable query. When it has applied the index that a majority has confirmed, its state is not
- * older than that note. All queries use this proof until it is too old. The node renews it at half the age, so queries normally do not wait.
+ * <p>For queries with a maximum age, this node must know a time at which its state contained everything committed. So it records the
+ * current time and requests a read from the core, as for a linearizable query. When it has applied the confirmed index, its state is at
+ * least as new as the recorded time. All queries use this <em>proof</em> until it is too old. The node renews it after half the maximum
+ * age, so queries normally do not wait.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -85,12 +86,15 @@ final class StateProof {
         if (maxAgeNs == ReadMode.ANY_AGE) {
             return true;
         }
-        // Not the time at the start of the duty cycle: the process may have been paused since.
+        // Read the clock again: the process may have been paused since the start of the duty cycle.
         final long nowNs = clock.nanoTime();
         return maxAgeNs < 0 ? isLeaseEnough(nowNs) : isWithin(maxAgeNs, nowNs);
     }
 
-    /** The first such query starts the renewal of the lease, which then happens with each heartbeat and needs no further messages. */
+    /**
+     * Returns whether the lease allows an answer now. The first query that accepts a lease starts the renewal of the lease, which then
+     * happens with each heartbeat and needs no further messages.
+     */
     private boolean isLeaseEnough(final long nowNs) {
         raft.wantLease(true);
         return raft.status().holdsLease(nowNs) && apply.appliedIndex() >= raft.commitIndex();

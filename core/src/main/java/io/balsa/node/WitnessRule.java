@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps two facts equal: which nodes run as witnesses ({@link NodeSetting#WITNESS}), and which members the log names as witnesses. The core
- * knows only the second. The package page describes what else differs on a witness.
+ * Ensures that the nodes with the setting {@link NodeSetting#WITNESS} are exactly the witnesses of the membership. The core knows only the
+ * membership. The package page describes what else differs on a witness.
  *
  * <p>A witness joins as a learner, like any node. As a learner, it may get entries that the leader then loses in a crash, and would reject all
  * candidates. So a witness is added only if the full voters are a majority without it.
@@ -82,7 +82,7 @@ final class WitnessRule {
         }
     }
 
-    /** Returns why this leader rejects a change, or null. New voters that are not connected are checked when they are. */
+    /** Returns why this leader rejects a change, or null. A new voter that is not connected is checked after it has connected. */
     @Nullable
     ChangeException objection(final MembershipChange change) {
         final Membership now = raft.membership();

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What the rule that commits need two zones means for membership changes on the leader; see {@link Membership#needsTwoZones}.
+ * Applies the two-zone rule to membership changes on the leader. With this rule, a commit needs voters in two zones; see
+ * {@link Membership#needsTwoZones}.
  *
  * <p>The rule begins only if all members have reported a zone. Older releases report none, so no member misreads its entry.
  *

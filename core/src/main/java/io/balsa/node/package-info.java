@@ -55,16 +55,16 @@
  * and clients then ask another node ({@code StrandedReads}).
  *
  * <p>If a majority has no space, a leader with space cannot commit its writes. After some time ({@code StuckCommits}), it transfers
- * leadership to a node whose whole log a majority has stored. If there is no such node, it stays leader and rejects writes. With an even
- * number of voters, this can happen even if all nodes run. If they then restart, the leader cannot confirm queries until there is space.
- * After some seconds, the nodes reject all queries except local ones ({@code StrandedReads}).
+ * leadership to a node whose whole log a majority has stored. If there is no such node, the leader keeps its role and rejects writes. With
+ * an even number of voters, this can happen even if all nodes run. If they then restart, the leader cannot confirm queries until there is
+ * space. After some seconds, the nodes reject all queries except local ones ({@code StrandedReads}).
  *
  * <h2>Addresses</h2>
  *
- * <p>The log decides which ids are members, and each node decides its own address. A node <em>announces</em> an address that the settings of
- * the others may lack. The members pass on all announcements to each other ({@code AddressExchange}), keep the newest one of each node
- * ({@code AddressBook}), and store them ({@code AddressFile}). A node without a connection <em>introduces</em> itself: it sends its announcement
- * over a short connection of its own. {@code Newcomers} gives a new node its id.
+ * <p>The log decides which ids are members, and each node decides its own address. A node <em>announces</em> its address, because the
+ * settings of the others may not contain it. The members pass on all announcements to each other ({@code AddressExchange}), keep the newest
+ * one of each node ({@code AddressBook}), and store them ({@code AddressFile}). A node without a connection <em>introduces</em> itself: it
+ * sends its announcement over a short connection of its own. {@code Newcomers} gives a new node its id.
  *
  * <h2>Witnesses</h2>
  *
@@ -74,7 +74,7 @@
  *   <li>It reports its kind with the first message on each connection. {@code WitnessEntries} in {@code io.balsa.network} then removes the payloads.
  *   <li>It runs a {@link io.balsa.apply.WitnessMachine}, and {@code ClientRequests} rejects all reads.
  *   <li>Its snapshots have only a head. It takes them as usual, and {@code SnapshotTransfer} requests only the head of an offered one.
- *   <li>Its directory, its snapshots and its entries are each marked, so that no full node or tool takes them for data.
+ *   <li>Its directory, its snapshots and its entries are each marked, so that no full node or tool mistakes them for real data.
  *   <li>{@code WitnessRule} checks its settings, and the membership changes that concern witnesses.
  * </ul>
  *
@@ -132,8 +132,8 @@
  *                       `-> DURABLE      on the leader's own disk, in parallel
  * </pre>
  *
- * <p>All commands of a batch have the same times, because the times are those of the duty cycle. The time that a request waited in the
- * ingress ring is measured only from the last cycle on. This is the whole time, except if the core accepted no requests for a while.
+ * <p>All commands of a batch have the same times, because the times are those of the duty cycle. The waiting time in the ingress ring is
+ * measured only from the previous cycle on. So it is too short if the core accepted no requests for several cycles.
  *
  * <p>Recording costs very little: mostly the calls of the clock, which all commands of a batch share.
  *

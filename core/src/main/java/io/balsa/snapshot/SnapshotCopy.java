@@ -115,8 +115,8 @@ public final class SnapshotCopy {
             disk.createDirectories(directory);
             disk.syncDirectory(dataDirectory);
             final SnapshotHead old = reader.head();
-            // The new log has a limit from its start, so no member of the new cluster uses the limit in its own
-            // settings.
+            // The new log has a limit for responses from its start, so no member of the new cluster uses the limit in
+            // its own settings.
             final int limit = old.maxResponseBytes() == 0 ? SessionOpenPayload.FIRST_LIMIT : old.maxResponseBytes();
             final SnapshotHead head = new SnapshotHead(owner, 1, old.index(), old.term(), membership, old.chunkLength())
                     .with(limit, old.commandVersion());
@@ -137,8 +137,9 @@ public final class SnapshotCopy {
         requireFree(disk, to);
         final Path unfinished = to.resolveSibling(SnapshotNames.nameOf(to) + UNFINISHED);
         if (disk.isTaken(unfinished)) {
-            // The file is not deleted here. Another process may still be writing it, and would then give its name to
-            // the bytes of this copy.
+            // The file is not deleted here. Another process may still be writing it. That process would then rename
+            // this copy instead of
+            // its own.
             throw new StorageException("an unfinished copy already exists: file=" + unfinished
                     + "; delete it unless another copy to this name is still running, or choose another name");
         }

@@ -47,7 +47,10 @@ public record SnapshotHead(
     /** Number of bytes after the message header that the checksum covers: all of them. */
     static final int SEALED_LENGTH = LENGTH - StoredRecord.MESSAGE_OFFSET - MessageHeaderEncoder.ENCODED_LENGTH;
 
-    /** Bit in the format version for {@link Membership#needsTwoZones}. In any other place, older releases would ignore it. */
+    /**
+     * Bit in the format version for {@link Membership#needsTwoZones}. It is stored there because older releases must reject such a file.
+     * They would ignore a separate field.
+     */
     private static final int TWO_ZONES = 1 << 15;
 
     /** Bit in the format version for a snapshot without state, for the same reason. */

@@ -27,9 +27,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The received parts are in a file whose name contains the {@link SnapshotId}. The file survives a restart, and the start of another
  * snapshot. {@link #begin} with the same id continues after the last valid part.
  *
- * <p>At most two such files are kept. A file is deleted when a snapshot was received, when the node has a newer one of its own, or when its
- * snapshot is too old ({@link #longestBegun}). It is also deleted when another snapshot is started and a third file is longer, or when another
- * snapshot needs its space. A file uses disk space only for received and checked bytes, not for the length that another node names.
+ * <p>At most two such files are kept. A file is deleted when a snapshot is complete, when the node has a newer snapshot, or when the file
+ * is too old ({@link #longestBegun}). When a third snapshot begins, the shorter of the two files is deleted. A file is also deleted when
+ * another snapshot needs its space. A file uses disk space only for received and checked bytes, not for the length that the sender
+ * announces.
  *
  * <p>Threading: one thread, which blocks for the disk, so not the consensus thread. Ownership: buffers are borrowed for the call.
  *

@@ -81,7 +81,7 @@ class NodeOldCopyTest {
             assertElectsNobody(cluster, 6 - leaderId - copiedId, copiedId);
             cluster.start(leaderId);
             run(cluster, () -> cluster.machine(copiedId).count() == ACKNOWLEDGED && !isMarked(copiedId));
-            assertThat(events.linesWith("holds again what it had acknowledged")).hasSize(1);
+            assertThat(events.linesWith("has all acknowledged entries again")).hasSize(1);
             write(cluster, client, MORE);
             run(cluster, () -> cluster.machine(copiedId).count() == MORE);
             assertAppliedOnce(cluster, copiedId, client);

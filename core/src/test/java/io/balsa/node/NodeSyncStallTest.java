@@ -85,7 +85,7 @@ class NodeSyncStallTest {
 
             Spin.until(() -> client.step(100, 1) >= 0 && client.endedCount() == 100);
 
-            assertThat(events.linesWith("its disk is too slow to lead with")).hasSize(1);
+            assertThat(events.linesWith("because its disk is too slow")).hasSize(1);
             assertThat(node.status().term()).isGreaterThan(term);
         }
     }

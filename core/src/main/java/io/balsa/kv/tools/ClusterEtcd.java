@@ -56,7 +56,7 @@ final class ClusterEtcd {
     /**
      * Returns the settings of a node; none if its cluster does not serve clients of etcd.
      *
-     * @param serving the members that are no witnesses; each gets a free port
+     * @param serving the members that are not witnesses; each gets a free port
      */
     static Properties ofNode(
             final Path clusterFolder, final List<Member> members, final List<Member> serving, final int nodeId)

@@ -104,7 +104,7 @@ final class ClusterMembers {
     /**
      * Adds a learner for a node that does not run yet, and returns its settings.
      *
-     * @param nodeId 0 for any
+     * @param nodeId id for the new node, 0 for any
      */
     Properties join(final int nodeId) {
         final Properties settings = ClusterChange.join(administrator(), nodeId);

@@ -80,7 +80,7 @@ final class JoinCommand implements Callable<Integer> {
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Any other setting; repeat the option for more.")
     private Map<String, String> further = new LinkedHashMap<>();
 
-    /** What a member says about its cluster. */
+    /** The description of the cluster that a member has returned. */
     private record Seed(String address, long clusterId, Collection<String> otherMembers) {}
 
     JoinCommand(
@@ -116,7 +116,7 @@ final class JoinCommand implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    /** A repeated command uses the stored settings, so it must not accept different ones. */
+    /** Rejects settings that differ from the stored ones, because a repeated command uses the stored settings. */
     private void requireSameSettings(final JoinedNode joined) {
         final Properties given = givenSettings();
         if (nodeId != 0) {
@@ -264,7 +264,10 @@ final class JoinCommand implements Callable<Integer> {
         return host + ":" + ports.get(0) + ":" + ports.get(1);
     }
 
-    /** The seed may be a tunnel or a port on this machine. The addresses of the other members are those that the cluster uses. */
+    /**
+     * Returns the address of this machine. The seed may be a tunnel or a port on this machine. The addresses of the other members are those
+     * that the cluster uses.
+     */
     private static String ownHost(final Seed seed) {
         final String other = seed.otherMembers().stream().findFirst().orElse(seed.address());
         try {

@@ -61,9 +61,9 @@ final class StatusTable {
     /**
      * Adds a node.
      *
-     * @param nodeId 0 if unknown
-     * @param pid 0 if no process is running, or {@link #ELSEWHERE}
-     * @param report null if the node does not answer
+     * @param nodeId id of the node, 0 if unknown
+     * @param pid id of its process, 0 if no process is running, or {@link #ELSEWHERE}
+     * @param report status of the node; null if the node does not answer
      */
     void add(final int nodeId, final String address, final long pid, final @Nullable StatusReport report) {
         rows.add(new Row(nodeId, address, pid, report));
@@ -133,7 +133,7 @@ final class StatusTable {
                 adviceOnDifferences(counts));
     }
 
-    /** A node is wrong if it differs from most members, and these agree. */
+    /** Returns which nodes to replace. A node is wrong if it differs from most members, and these agree. */
     private String adviceOnDifferences(final Map<Integer, Integer> counts) {
         final long replicas = rows.stream()
                 .filter(row -> row.report == null || !row.report.isWitness())

@@ -222,7 +222,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
                         yield true;
                     }
                     case RECEIVE, ARRIVING, AWAY, LEFT ->
-                        throw new IllegalStateException("not for this side: kind=" + kind);
+                        throw new IllegalStateException("unexpected message on this thread: kind=" + kind);
                 };
         isHeldUp = !taken;
         return taken;

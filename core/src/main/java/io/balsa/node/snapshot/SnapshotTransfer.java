@@ -47,7 +47,7 @@ final class SnapshotTransfer implements Agent {
 
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int ANSWER_TICKS = 100;
-    /** In the middle of a part, the node waits this many times as long. The request has arrived then, and only the network stalls. */
+    /** Factor for the timeout while a part is arriving. The sender has then received the request, and only the network is slow. */
     private static final int STALL_FACTOR = 4;
 
     private static final int PATIENCE = 8;
@@ -205,7 +205,8 @@ final class SnapshotTransfer implements Agent {
             case GONE -> onGone(from, id);
             case AWAY -> onAway(from);
             case LEFT -> onLeft(from);
-            case RECEIVED, FAILED, DAMAGED -> throw new IllegalStateException("not for this side: kind=" + kind);
+            case RECEIVED, FAILED, DAMAGED ->
+                throw new IllegalStateException("unexpected message on this thread: kind=" + kind);
         }
         return true;
     }
@@ -331,8 +332,8 @@ final class SnapshotTransfer implements Agent {
     }
 
     /**
-     * Keeps waiting while any member is sending, even one that was asked earlier. The parts of another request would only wait behind those that
-     * are on their way.
+     * Keeps waiting while any member is sending, even one that was asked earlier. Another request would not help, because its parts would
+     * wait behind the parts that are already arriving.
      */
     private void onArriving(final boolean isIncomplete) {
         if (wanted != null) {
