@@ -293,7 +293,9 @@ final class MemberConnection implements AutoCloseable {
             silence.onReceived(nowNs);
         }
         if (phase == Phase.GREETING && connection.needsTls()) {
-            onRefused(config.isPlain(), NodeConnection.NEEDS_TLS);
+            // While a cluster changes to TLS or back, another member may still accept this client.
+            final boolean isLast = problems.endWith(NodeConnection.NEEDS_TLS, config.members(), address);
+            onRefused(config.isPlain() && isLast, NodeConnection.NEEDS_TLS);
         } else {
             messages.read();
         }

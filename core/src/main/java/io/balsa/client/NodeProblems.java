@@ -2,7 +2,9 @@ package io.balsa.client;
 
 import io.balsa.link.MemberAddress;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The problems of a client with the nodes that it tried, for messages.
@@ -23,6 +25,13 @@ final class NodeProblems {
     /** A suitable node was found. */
     void onFound() {
         byNode.clear();
+    }
+
+    /** Returns whether the last problem with each of some nodes, except one, ends with a text. */
+    boolean endWith(final String text, final List<MemberAddress> nodes, final @Nullable MemberAddress except) {
+        return nodes.stream()
+                .allMatch(node ->
+                        node.equals(except) || byNode.getOrDefault(node, "").endsWith(text));
     }
 
     /** Returns the last problem so far; empty if there was none. */

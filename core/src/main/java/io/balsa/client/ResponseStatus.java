@@ -47,9 +47,9 @@ public enum ResponseStatus {
     /** The cluster cannot be changed at the moment, for example because another change is in progress. Nothing changed; try again later. */
     CHANGE_DELAYED(13),
     /**
-     * The state of the node may be older than the query allows, and the node could not get a newer one. The client has asked the leader
-     * instead if there is one. Ask again later, or allow a higher age. A node that is loading a snapshot rejects all local queries with this
-     * status.
+     * The state of the node may be older than the query allows, and the node could not get a newer one. If there is a leader, the client
+     * sends the query to it before it reports this status. Ask again later, or allow a higher age. A node that is loading a snapshot rejects all
+     * local queries with this status.
      */
     TOO_OLD(14);
 

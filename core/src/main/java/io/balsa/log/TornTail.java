@@ -32,7 +32,7 @@ final class TornTail {
     private TornTail() {}
 
     /**
-     * Rejects a cut if an entry is damaged, not torn.
+     * Throws if the first invalid entry is damaged rather than torn, because the log must not be truncated there.
      *
      * @param scan positioned at the end of the last segment's valid entries
      * @param dataEnd end of the last bytes that differ from zero

@@ -53,7 +53,7 @@ final class SnapshotMessages {
         final SnapshotId id =
                 new SnapshotId(message.index(), message.snapshotTerm(), message.writer(), message.length());
         if (isImpossible(id) || fromPart < 0 || partCount < 1) {
-            return "impossible parts of a snapshot";
+            return "invalid request for parts of a snapshot";
         }
         handler.onSnapshotPull(from, id, fromPart, partCount);
         return null;

@@ -123,7 +123,7 @@ final class ChangeRequests {
                 case LIFT_ZONES -> adminRequests.changeMembership(MembershipChange.twoZones(false));
                 case NULL_VAL ->
                     throw new IllegalArgumentException("operation not known to this node: operation=" + operation
-                            + ", nodeId=" + nodeId + "; run a newer release there, or an older one here");
+                            + ", nodeId=" + nodeId + "; upgrade the node, or use an older release of the client");
             };
         } catch (final IllegalArgumentException e) {
             return CompletableFuture.failedFuture(e);

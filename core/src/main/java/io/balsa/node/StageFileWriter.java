@@ -15,8 +15,8 @@ import org.agrona.concurrent.Agent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the finished samples of a {@link StageRecorder} to the file that {@link StageFile} reads. The file contains a head and a copy of
- * the ring. It is not synced, so it does not delay other syncs.
+ * Writes the finished samples of a {@link StageRecorder} to the file that {@link StageFile} reads. The file has a header, followed by a copy of
+ * the recorder's ring buffer. It is not synced, so it does not delay other syncs.
  *
  * <p>Threading: {@link #doWork} runs on one thread. {@link #close} is called after that thread has ended.
  *

@@ -69,7 +69,7 @@ public final class StateMemory implements AutoCloseable {
         }
     }
 
-    /** Returns whether an allocation would fail again. The JVM would first search for garbage for half a second. */
+    /** Returns whether an allocation would fail again. This avoids a slow failure: the JVM tries to free memory for half a second. */
     private static boolean isExhausted(final int bytes) {
         return ranOut && freeBytes() < bytes;
     }

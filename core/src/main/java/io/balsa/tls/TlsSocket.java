@@ -38,8 +38,6 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
     private @Nullable SocketAddress remote;
     private boolean isPlain;
     private boolean isEncrypted;
-    /** Whether a whole message of the handshake has arrived. */
-    private boolean hasMessage;
 
     private @Nullable SSLEngine engine;
     private @Nullable TlsStream stream;
@@ -67,7 +65,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
 
     /** Returns whether the other side has sent a whole message of the handshake. This is assumed until there is an engine that reads it. */
     boolean hasBegunHandshake() {
-        return isEncrypted && (stream == null || hasMessage);
+        return isEncrypted && (stream == null || stream.hasMessage());
     }
 
     // ---- connecting
@@ -163,7 +161,6 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         }
         final boolean isDone = stream.shakeHands();
         if (!isDone && stream.hasTasks()) {
-            hasMessage = true;
             runAside(stream::runTasks);
         }
         return isDone;

@@ -40,6 +40,7 @@ final class TlsStream {
     private boolean isOpen;
     private boolean hasEnded;
     private boolean hasReceived;
+    private boolean hasMessage;
     /** Whether the owner sends no more bytes. */
     private boolean isShut;
 
@@ -76,10 +77,12 @@ final class TlsStream {
         while (!isOpen) {
             switch (engine.getHandshakeStatus()) {
                 case NEED_TASK -> {
+                    hasMessage = true;
                     flush();
                     return false;
                 }
                 case NEED_WRAP -> {
+                    hasMessage = true;
                     if (encrypt(NOTHING, 0, 1) == NO_ROOM && (!flush() || engine.isOutboundDone())) {
                         return false;
                     }
@@ -108,6 +111,14 @@ final class TlsStream {
     /** Returns whether the other side has sent anything. */
     boolean hasReceived() {
         return hasReceived;
+    }
+
+    /**
+     * Returns whether a whole message of the handshake has arrived. Valid only on the accepting side: its engine then has a task or an answer.
+     * Some providers never have tasks.
+     */
+    boolean hasMessage() {
+        return hasMessage;
     }
 
     /** Returns whether no more bytes will arrive. */

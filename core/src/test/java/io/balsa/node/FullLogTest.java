@@ -54,6 +54,21 @@ class FullLogTest {
         }
     }
 
+    @Test
+    void shouldKeepAFullLogAfterARequestedSnapshotWhenSnapshotsAreOff() {
+        try (LocalCluster cluster = newCluster(2, 0);
+                NumberClient client = new NumberClient(cluster.clientAddresses())) {
+            fill(cluster, client, SEGMENT_BYTES / 2);
+            runTicks(cluster, 1_000);
+
+            cluster.node(1).parts().snapshots().want(0);
+            run(cluster, () -> cluster.node(1).status().snapshotIndex() > 0);
+            runTicks(cluster, 100);
+
+            assertThat(cluster.node(1).status().firstIndex()).isEqualTo(1);
+        }
+    }
+
     /** The space is sufficient for a snapshot, but not for a segment. */
     @Test
     void shouldAcceptWritesAgainWhenTheFirstSnapshotHasFailed() {
@@ -169,13 +184,24 @@ class FullLogTest {
         }
     }
 
+    private static void runTicks(final LocalCluster cluster, final int ticks) {
+        for (int cycle = 0; cycle < ticks * CYCLES_PER_TICK; cycle++) {
+            cluster.doWork();
+        }
+    }
+
     private LocalCluster newCluster(final int retainedCount) {
+        return newCluster(retainedCount, NodeSetting.SNAPSHOT_ENTRIES.defaultValue());
+    }
+
+    private LocalCluster newCluster(final int retainedCount, final long snapshotEntries) {
         return new LocalCluster(
                 directory,
                 1,
                 ThreadingMode.INVOKER,
                 config -> config.set(NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
                         .set(NodeSetting.SNAPSHOT_RETAINED, retainedCount)
+                        .set(NodeSetting.SNAPSHOT_ENTRIES, snapshotEntries)
                         .set(NodeSetting.TICK_MS, 1),
                 nodeId -> disk);
     }
@@ -207,9 +233,7 @@ class FullLogTest {
             if (client.isAcknowledged(number)) {
                 return attempt;
             }
-            for (int cycle = 0; cycle < CYCLES_PER_TICK; cycle++) {
-                cluster.doWork();
-            }
+            runTicks(cluster, 1);
         }
         throw new AssertionError("the node accepts no writes: events=" + log.linesWith("node 1"));
     }

@@ -38,7 +38,7 @@ record Service<C, Q, R>(
         return new Service<>(machines, previous, codecs, isTyped, commands, queries, newModel);
     }
 
-    /** Returns the same service after an upgrade from another build. */
+    /** Returns a copy in which nodes use the state machine of an older build until they are upgraded. */
     Service<C, Q, R> upgradedFrom(final Supplier<? extends StateMachine> newPrevious) {
         return new Service<>(machines, newPrevious, codecs, isTyped, commands, queries, model);
     }

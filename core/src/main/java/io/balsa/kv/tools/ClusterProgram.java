@@ -298,10 +298,14 @@ public final class ClusterProgram {
         return new ClusterMembers(cluster.clientAddresses(), cluster.clusterId(), user, out);
     }
 
-    /** @param addresses null for the cluster on this machine, which must have the node in its folder or among its members */
+    /**
+     * Rejects a node that a whole cluster on this machine does not know. Elsewhere, the leader decides.
+     *
+     * @param addresses null for the cluster on this machine
+     */
     private ClusterMembers members(final @Nullable String addresses, final int nodeId) {
-        if (addresses == null && !runningCluster().contains(nodeId)) {
-            ClusterSurvey.of(cluster()).checkKnown(nodeId);
+        if (addresses == null && runningCluster() instanceof ClusterProcesses whole && !whole.contains(nodeId)) {
+            ClusterSurvey.of(whole).checkKnown(nodeId);
         }
         return members(addresses);
     }

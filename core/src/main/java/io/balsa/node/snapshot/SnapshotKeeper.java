@@ -306,7 +306,7 @@ final class SnapshotKeeper {
             SnapshotEvents.taken(nodeId, file);
             compact();
             endClearing();
-            if (fullTicks >= REUSE_TICKS) {
+            if (everyEntries > 0 && fullTicks >= REUSE_TICKS) {
                 // This snapshot was not complete when the node gave up the older ones.
                 older.giveUp();
             }

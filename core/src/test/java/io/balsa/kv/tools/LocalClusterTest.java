@@ -197,6 +197,7 @@ class LocalClusterTest {
             assertThat(errors.toString()).contains("no such node: node=9; use one of 1,2");
             assertThat(printed("add")).as("the first folder has no node 2").contains("node 3 votes: voters=(1 2 3)");
             assertThat(printed("remove 1" + there)).contains("voters=(2 3)").doesNotContain("stopped");
+            assertThat(printed("remove 1" + there)).as("repeated").contains("voters=(2 3)");
             assertThat(printed("get city" + there)).isEqualTo("Lisbon" + System.lineSeparator());
             assertThat(cluster("add" + there)).isEqualTo(1);
             assertThat(errors.toString()).contains("this folder contains only one node");

@@ -101,6 +101,17 @@ class TlsClusterTest {
     }
 
     @Test
+    void shouldTryTheOtherMembersWhenOnlyTheFirstOneRequiresTls() {
+        restart(1, authority.node(TlsMode.REQUIRED, CLUSTER_ID, 1));
+        restart(2, TlsConfig.OFF);
+        restart(3, TlsConfig.OFF);
+
+        try (KvClient plain = KvClient.connect(config(TlsConfig.OFF, Duration.ofSeconds(30)))) {
+            write(plain, "value");
+        }
+    }
+
+    @Test
     void shouldReturnTheStatusOfANodeThatDoesNotUseTlsYet() {
         restart(1, TlsConfig.OFF);
         final ClientConfig config = config(authority.client(TlsMode.OPTIONAL), Duration.ofSeconds(10));
