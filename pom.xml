@@ -473,6 +473,8 @@
           <!-- balsa.checks: borrowed views are unwrapped after each callback, so that late use throws. -->
           <argLine>${jvm.flags} ${jvm.descriptors} ${test.jvm.flags} -Dbalsa.checks=true -Dagrona.disable.bounds.checks=false -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target</argLine>
           <useModulePath>false</useModulePath>
+          <!-- That jar would be started by its real path, and Java splits a path at a colon. -->
+          <useManifestOnlyJar>false</useManifestOnlyJar>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${test.jvms}</forkCount>
           <!-- Otherwise, the order depends on the file system. Then the longest class may be the last one, which runs alone. -->
