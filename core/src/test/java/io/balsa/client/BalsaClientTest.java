@@ -158,7 +158,7 @@ class BalsaClientTest {
         assertThatThrownBy(() -> run(() -> BalsaClient.connect(config)))
                 .isInstanceOf(NoLeaderException.class)
                 .hasMessageContaining("timeoutMs=100")
-                .hasMessageContaining("does not lead");
+                .hasMessageContaining("is not the leader");
     }
 
     @Test
@@ -185,7 +185,7 @@ class BalsaClientTest {
         assertThatThrownBy(() -> run(() -> client.command(bytes("a"))))
                 .isInstanceOf(NoLeaderException.class)
                 .hasMessageContaining("timeoutMs=200")
-                .hasMessageContaining("does not lead");
+                .hasMessageContaining("is not the leader");
 
         cluster.elect(2);
         cluster.runUntil(() -> !cluster.sessions.isEmpty());

@@ -57,6 +57,9 @@ class KvServerFlagTest {
     @Test
     void shouldNameTheLocaleInOneLineWhenItCannotEncodeAPath() throws Exception {
         assumeThat(System.getProperty("sun.jnu.encoding")).isEqualTo("UTF-8");
+        assumeThat(Path.of("").toRealPath().toString())
+                .as("in that locale, Java cannot load classes from another path")
+                .isASCII();
         final Path folder = Files.createDirectory(directory.resolve("b\u00fccher"));
         final ProcessBuilder byOption = server("--data-dir=" + folder);
         final ProcessBuilder byFile = server("--config=" + writeSettings(folder));
