@@ -30,6 +30,8 @@ final class ApiClient implements AutoCloseable {
         channel = NettyChannelBuilder.forAddress("127.0.0.1", port)
                 .usePlaintext()
                 .maxInboundMessageSize(Integer.MAX_VALUE)
+                // With a small window, a pause on a busy machine would make this client a slow one.
+                .flowControlWindow(64 << 20)
                 .build();
     }
 
