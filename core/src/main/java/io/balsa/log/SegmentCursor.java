@@ -15,10 +15,16 @@ import org.jspecify.annotations.Nullable;
  * <p>An entry may be committed before this node has written it to its file; the cursor then writes it first. The current segment is pinned.
  * So its memory stays valid even if the segment is compacted away, or if other segments are opened.
  *
+ * <p>A cursor of the appender reads an entry from the {@link AppendBuffer} as long as it is there. Those bytes were verified when they were
+ * appended, are probably in the processor's cache, and cause no page fault. If the file is damaged there, the next reader of the file notices.
+ *
  * <p>Threading: one owner.
  */
 final class SegmentCursor implements LogCursor {
     private final SegmentedLog log;
+    /** Null unless the owner is the appender. */
+    private final @Nullable AppendBuffer tail;
+
     private final FrameChecksum checksum = FrameChecksum.forColdBytes();
 
     /** The segment with the entry at {@link #nextIndex}, which begins at {@link #nextOffset}. Null until it is looked up. */
@@ -42,8 +48,9 @@ final class SegmentCursor implements LogCursor {
     private int frameOffset;
     private int frameLength;
 
-    SegmentCursor(final SegmentedLog log) {
+    SegmentCursor(final SegmentedLog log, final @Nullable AppendBuffer tail) {
         this.log = log;
+        this.tail = tail;
         buffer = new UnsafeBuffer(0, 0);
     }
 
@@ -80,11 +87,12 @@ final class SegmentCursor implements LogCursor {
             check(lastIndex);
         }
         // Read each field once: the next offset then depends only on the length of this entry.
-        final UnsafeBuffer memory = buffer;
         final long index = nextIndex;
         final int offset = nextOffset;
-        final int length = EntryFrame.length(memory, offset);
-        if (EntryFrame.index(memory, offset) != index) {
+        final UnsafeBuffer memory = memoryOf(offset);
+        final int at = placeOf(offset);
+        final int length = EntryFrame.length(memory, at);
+        if (EntryFrame.index(memory, at) != index) {
             throw damaged(offset);
         }
         nextOffset = offset + EntryFrame.align(length);
@@ -94,6 +102,23 @@ final class SegmentCursor implements LogCursor {
         return true;
     }
 
+    /** Returns the append buffer if the frame at an offset of the segment is read from there. This can change with each append. */
+    private @Nullable AppendBuffer tailWith(final int offset) {
+        return tail != null && tail.segment() == segment && offset >= tail.base() ? tail : null;
+    }
+
+    /** Returns the memory that holds the frame at an offset of the segment. */
+    private UnsafeBuffer memoryOf(final int offset) {
+        final AppendBuffer holder = tailWith(offset);
+        return holder == null ? buffer : holder.memory();
+    }
+
+    /** Returns where the frame at an offset of the segment begins in {@link #memoryOf}. */
+    private int placeOf(final int offset) {
+        final AppendBuffer holder = tailWith(offset);
+        return holder == null ? offset : offset - holder.base();
+    }
+
     /**
      * Verifies the next entry together with the following ones. If all are committed, the run ends at the next offset known to the
      * segment's index; otherwise at the last committed entry.
@@ -101,6 +126,9 @@ final class SegmentCursor implements LogCursor {
     private void check(final long lastIndex) {
         if (nextIndex > knownIndex || nextOffset >= knownEnd) {
             advance(lastIndex);
+        }
+        if (tailWith(nextOffset) != null) {
+            return;
         }
         final LogSegment current = Objects.requireNonNull(segment);
         final OffsetIndex places = current.index();
@@ -190,22 +218,22 @@ final class SegmentCursor implements LogCursor {
 
     @Override
     public long term() {
-        return EntryFrame.term(buffer, frameOffset);
+        return EntryFrame.term(buffer(), placeOf(frameOffset));
     }
 
     @Override
     public int type() {
-        return EntryFrame.type(buffer, frameOffset);
+        return EntryFrame.type(buffer(), placeOf(frameOffset));
     }
 
     @Override
     public DirectBuffer buffer() {
-        return buffer;
+        return memoryOf(frameOffset);
     }
 
     @Override
     public int payloadOffset() {
-        return frameOffset + EntryFrame.HEADER_LENGTH;
+        return placeOf(frameOffset) + EntryFrame.HEADER_LENGTH;
     }
 
     @Override

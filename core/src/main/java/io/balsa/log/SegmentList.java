@@ -69,6 +69,15 @@ final class SegmentList {
         return current[first].firstIndex();
     }
 
+    /** Returns the length of the files whose entries are all up to an index, in bytes. */
+    long bytesUntil(final long index) {
+        long bytes = 0;
+        for (final LogSegment segment : segments) {
+            bytes += segment.lastIndex() <= index ? segment.capacity() : 0;
+        }
+        return bytes;
+    }
+
     private static int positionOf(final LogSegment[] current, final long index) {
         int low = 0;
         int high = current.length - 1;
@@ -119,5 +128,12 @@ final class SegmentList {
         final LogSegment[] current = segments;
         segments = new LogSegment[] {next};
         return current;
+    }
+
+    /** Discards all segments, when the log is closed. */
+    void discardAll() {
+        for (final LogSegment segment : segments) {
+            segment.discard();
+        }
     }
 }

@@ -150,11 +150,7 @@ public final class SegmentedLog implements LogStore {
 
     /** Returns the length of the files whose entries are all up to an index, in bytes. Any thread. */
     public long bytesUntil(final long index) {
-        long bytes = 0;
-        for (final LogSegment segment : segments.all()) {
-            bytes += segment.lastIndex() <= index ? segment.capacity() : 0;
-        }
-        return bytes;
+        return segments.bytesUntil(index);
     }
 
     @Override
@@ -374,7 +370,12 @@ public final class SegmentedLog implements LogStore {
 
     @Override
     public LogCursor newCursor() {
-        return new SegmentCursor(this);
+        return new SegmentCursor(this, null);
+    }
+
+    /** Creates a faster cursor for the thread that appends. Its {@link LogCursor#buffer} is borrowed only until the next append. */
+    public LogCursor newAppenderCursor() {
+        return new SegmentCursor(this, tail);
     }
 
     @Override
@@ -463,9 +464,7 @@ public final class SegmentedLog implements LogStore {
         allocator.close();
         ranges.forget();
         tail.release();
-        for (final LogSegment segment : segments.all()) {
-            segment.discard();
-        }
+        segments.discardAll();
         open.closeAll();
         manifest.close();
     }

@@ -296,7 +296,7 @@ final class NodeParts implements AutoCloseable {
     private ApplyAgent applyAgent(
             final StateMachine stateMachine, final ReadQueue reads, final EgressRing egress, final long gatewayId) {
         return new ApplyAgent(
-                recovery.log().newCursor(),
+                recovery.log().newAppenderCursor(),
                 stateMachine,
                 new SessionTable(PartSettings.initialReplyBytes(config)),
                 new MembershipApplier(config.nodeId(), raft, recovery, adminRequests, zones),

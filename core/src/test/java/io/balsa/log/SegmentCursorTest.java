@@ -9,8 +9,10 @@ import static io.balsa.log.LogFixture.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
 import io.balsa.disk.SimDisk;
 import java.nio.ByteBuffer;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,5 +113,73 @@ class SegmentCursorTest {
             assertThat(messageOf(() -> cursor.next(lastIndex)))
                     .contains(segment(1).toString(), "offset=" + damaged, "expected=entry 5", "found=");
         }
+    }
+
+    @Test
+    void shouldReadTheNewestEntriesFromMemoryOnlyForTheAppender() {
+        try (SegmentedLog log = newLog()) {
+            append(log, 10, 1, 100);
+            log.force();
+            disk.damage(segment(1), SegmentLayout.FRAMES_OFFSET + 50, new byte[] {0});
+            final LogCursor cursor = log.newAppenderCursor();
+
+            assertThat(cursor.next(1)).isTrue();
+
+            assertPayload(cursor);
+            assertThat(messageOf(() -> log.newCursor().next(1))).contains("expected=entry 1");
+        }
+    }
+
+    @Test
+    void shouldNameTheDamageWhenTheAppenderReadsFromTheFile() {
+        try (SegmentedLog log = newLog()) {
+            append(log, ENTRIES, 1, 100);
+            disk.damage(segment(1), SegmentLayout.FRAMES_OFFSET + 50, new byte[] {0});
+
+            assertThat(messageOf(() -> log.newAppenderCursor().next(1))).contains("expected=entry 1");
+        }
+    }
+
+    /** Between two reads, the current entry may leave the append buffer, because the buffer is full, a segment ends, or the log is cut. */
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void shouldKeepTheCurrentEntryWhenTheAppenderChangesTheLog(final long seed) {
+        final SplittableRandom random = new SplittableRandom(seed);
+        try (SegmentedLog log = LogFixture.newLog(disk)) {
+            append(log, 1, 10);
+            final LogCursor cursor = log.newAppenderCursor();
+            assertThat(cursor.next(1)).isTrue();
+            long term = 1;
+            for (int step = 0; step < 1000; step++) {
+                final long index = cursor.index();
+                switch (random.nextInt(6)) {
+                    case 0, 1 ->
+                        append(log, random.nextInt(4), term, random.nextInt(random.nextInt(40) == 0 ? 6000 : 300));
+                    case 2 -> log.force();
+                    case 3 -> {
+                        if (log.lastIndex() > index) {
+                            log.truncateSuffix(random.nextLong(index, log.lastIndex()) + 1);
+                            term++;
+                        }
+                    }
+                    default -> {
+                        final boolean isThere = log.lastIndex() > index;
+                        assertThat(cursor.next(Math.min(index + 1, log.lastIndex())))
+                                .isEqualTo(isThere);
+                    }
+                }
+                assertThat(cursor.type()).isEqualTo(EntryType.COMMAND);
+                assertPayload(cursor);
+            }
+            assertThat(log.segments().all()).hasSizeGreaterThan(2);
+        }
+    }
+
+    private static void assertPayload(final LogCursor cursor) {
+        final byte[] found = new byte[cursor.payloadLength()];
+        cursor.buffer().getBytes(cursor.payloadOffset(), found);
+        assertThat(found)
+                .isEqualTo(LogFixture.payload(cursor.index(), cursor.term(), found.length)
+                        .byteArray());
     }
 }
