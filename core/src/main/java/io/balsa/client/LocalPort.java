@@ -24,11 +24,12 @@ public interface LocalPort {
     /**
      * Connects a client.
      *
+     * @param sendBytes number of bytes that the client wants to write at once
      * @param wakeClient ends the current or the next wait of the client's thread
      * @return null if the node has closed the port
      */
     @Nullable
-    Link connect(Runnable wakeClient);
+    Link connect(int sendBytes, Runnable wakeClient);
 
     /** Returns whether the calling thread serves this port. Such a thread must not wait for the node. */
     boolean isOnNodeThread();

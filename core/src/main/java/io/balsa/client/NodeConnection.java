@@ -73,7 +73,7 @@ final class NodeConnection implements AutoCloseable {
      */
     boolean open(final LocalPort port) {
         close();
-        final Link opened = port.connect(selector::wakeup);
+        final Link opened = port.connect(sendBuffer.capacity(), selector::wakeup);
         if (opened != null) {
             use(opened);
         }

@@ -49,11 +49,11 @@ final class GatewayLocalPort implements LocalPort {
     }
 
     @Override
-    public @Nullable Link connect(final Runnable wakeClient) {
+    public @Nullable Link connect(final int sendBytes, final Runnable wakeClient) {
         // After a fatal error, the node accepts no clients. They leave and try again, until the application closes the
         // node.
         arrived.removeIf(LocalLink::isAbandoned);
-        final LocalLink link = LocalLink.create(config.maxResponseBytes(), wakeClient, this::signal);
+        final LocalLink link = LocalLink.create(sendBytes, config.maxResponseBytes(), wakeClient, this::signal);
         final LocalLink nodeSide = link.otherSide();
         arrived.add(nodeSide);
         signal();

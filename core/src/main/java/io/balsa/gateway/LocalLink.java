@@ -10,8 +10,8 @@ import java.nio.channels.SelectionKey;
  * <p>Threading: one owner for each side.
  */
 final class LocalLink implements Link {
-    /** Least size of a pipe: enough for a batch of several hundred short commands. Longer data is transferred in pieces. */
-    private static final int CAPACITY_BYTES = 64 * 1024;
+    /** Least size of a pipe: enough for a batch of several hundred short commands. */
+    private static final int LEAST_CAPACITY_BYTES = 64 * 1024;
 
     private static final int MOST_CAPACITY_BYTES = 2 << 20;
 
@@ -30,13 +30,18 @@ final class LocalLink implements Link {
     }
 
     /**
-     * Creates the side of the client.
+     * Creates the side of the client. Data that is longer than a pipe is transferred in pieces, and each piece costs two wake-ups.
      *
-     * @param answerBytes length of the longest answer. The pipe to the client grows with it, because each piece costs two wake-ups
+     * @param sendBytes number of bytes that the client wants to write at once
+     * @param answerBytes length of the longest answer
      */
-    static LocalLink create(final int answerBytes, final Runnable wakeOwner, final Runnable wakeOther) {
-        final int inBytes = Math.min(Math.max(CAPACITY_BYTES, answerBytes), MOST_CAPACITY_BYTES);
-        return new LocalLink(new MemoryPipe(inBytes), new MemoryPipe(CAPACITY_BYTES), wakeOwner, wakeOther);
+    static LocalLink create(
+            final int sendBytes, final int answerBytes, final Runnable wakeOwner, final Runnable wakeOther) {
+        return new LocalLink(pipeFor(answerBytes), pipeFor(sendBytes), wakeOwner, wakeOther);
+    }
+
+    private static MemoryPipe pipeFor(final int bytes) {
+        return new MemoryPipe(Math.min(Math.max(LEAST_CAPACITY_BYTES, bytes), MOST_CAPACITY_BYTES));
     }
 
     /** Creates the other side of this connection. */

@@ -48,8 +48,8 @@ class ClientFullHeapTest {
         }
 
         @Override
-        public @Nullable Link connect(final Runnable wakeClient) {
-            final Link link = port.connect(wakeClient);
+        public @Nullable Link connect(final int sendBytes, final Runnable wakeClient) {
+            final Link link = port.connect(sendBytes, wakeClient);
             return (Link) Proxy.newProxyInstance(
                     Link.class.getClassLoader(), new Class<?>[] {Link.class}, (proxy, method, arguments) -> {
                         if (isHeapFull && method.getName().equals("write")) {

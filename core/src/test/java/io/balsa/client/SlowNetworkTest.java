@@ -55,8 +55,8 @@ class SlowNetworkTest {
         }
 
         @Override
-        public Link connect(final Runnable wakeClient) {
-            return new SlowLink(Objects.requireNonNull(port.connect(wakeClient)));
+        public Link connect(final int sendBytes, final Runnable wakeClient) {
+            return new SlowLink(Objects.requireNonNull(port.connect(sendBytes, wakeClient)));
         }
 
         @Override

@@ -278,7 +278,7 @@ class ClientGatewayTest {
     private Link openLocalSession(final ManualClock clock) throws IOException {
         final FakeNode node = cluster.node(1);
         node.step(clock.nanoTime());
-        final Link client = Objects.requireNonNull(node.localPort().connect(() -> {}));
+        final Link client = Objects.requireNonNull(node.localPort().connect(0, () -> {}));
         client.write(ByteBuffer.wrap(ForeignFrames.hello(0)));
         client.write(ByteBuffer.wrap(ForeignFrames.sessionOpen(-1)));
         return client;

@@ -31,7 +31,7 @@ class GatewayLocalPortTest {
     void shouldForgetClientsThatItRejects() {
         port.close();
 
-        assertThat(port.connect(() -> {})).isNull();
+        assertThat(port.connect(0, () -> {})).isNull();
 
         assertThat(port.nextArrived()).isNull();
     }
@@ -53,6 +53,6 @@ class GatewayLocalPortTest {
     }
 
     private static Link connect(final LocalPort port) {
-        return Objects.requireNonNull(port.connect(() -> {}));
+        return Objects.requireNonNull(port.connect(0, () -> {}));
     }
 }

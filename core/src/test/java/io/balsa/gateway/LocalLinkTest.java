@@ -13,7 +13,7 @@ class LocalLinkTest {
     /** A client writes in parts if its send buffer is in the heap. The first part may fill the pipe without a rest. */
     @Test
     void shouldWakeAWriterThatWaitsForRoomWhenItsLastPartFittedExactly() {
-        final LocalLink client = LocalLink.create(0, () -> wakeups++, () -> {});
+        final LocalLink client = LocalLink.create(0, 0, () -> wakeups++, () -> {});
         final LocalLink node = client.otherSide();
         client.interest(SelectionKey.OP_WRITE);
         while (client.readyOperations() != 0) {
@@ -25,5 +25,12 @@ class LocalLinkTest {
         node.read(ByteBuffer.allocate(1024));
 
         assertThat(wakeups).isEqualTo(1);
+    }
+
+    @Test
+    void shouldAcceptAllBytesThatTheClientWantsToWriteAtOnce() {
+        final LocalLink client = LocalLink.create(200_000, 0, () -> {}, () -> {});
+
+        assertThat(client.write(ByteBuffer.allocate(300_000))).isEqualTo(200_000);
     }
 }

@@ -171,7 +171,7 @@ class NodeCloseTest {
 
             node.awaitStop();
 
-            assertThat(node.localPort().connect(() -> {})).isNull();
+            assertThat(node.localPort().connect(0, () -> {})).isNull();
             assertThatThrownBy(
                             () -> new Socket("127.0.0.1", node.config().self().clientPort()).close())
                     .isInstanceOf(ConnectException.class);
