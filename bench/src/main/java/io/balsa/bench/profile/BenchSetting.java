@@ -91,11 +91,14 @@ public enum BenchSetting {
                     + "ReplicatedEntryBenchmark.entry{shape=3x256Bx16};"
                     + "TransportBenchmark.roundTrip{carrier=TCP, payloadBytes=1024, batch=16};"
                     + "WholeClusterBenchmark.commit{size=3, payloadBytes=256, batch=16}@sample"),
-    /**
-     * Unmeasured iterations in each fork of a comparison. The JIT compiler needs about a second for a cluster; until then, times depend on
-     * its progress.
-     */
+    /** Unmeasured iterations in each fork of a comparison. Until the JIT compiler has finished, times depend on its progress. */
     COMPARE_WARMUP_ITERATIONS("compare.warmup.iterations", Kind.COUNT, "14"),
+    /**
+     * Regular expression for the benchmarks that get four times as many unmeasured iterations; empty for none. By default, these are the
+     * benchmarks of complete nodes: the JIT compiler needs about four seconds for their code.
+     */
+    COMPARE_WARMUP_LONG(
+            "compare.warmup.long", Kind.PATTERN, "^(WholeCluster|ReadMode|Submit|DurableRequest|Event)Benchmark"),
     /** Number of measured iterations in each fork. */
     COMPARE_ITERATIONS("compare.iterations", Kind.COUNT, "10"),
     /** Length of each iteration. */

@@ -1,0 +1,31 @@
+package io.balsa.bench.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.profile.ProfileException;
+import io.balsa.compare.fork.ForkPlan;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ComparisonPlansTest {
+    private static final String BENCHMARKS = "LogAppendBenchmark.append; WholeClusterBenchmark.commit{size=3}@sample";
+
+    @Test
+    void shouldWarmUpCompleteNodesLonger() throws ProfileException {
+        assertThat(warmUps(Map.of("compare.benchmarks", BENCHMARKS))).containsExactly(14, 56);
+    }
+
+    @Test
+    void shouldWarmUpAllBenchmarksEquallyWhenThePatternIsEmpty() throws ProfileException {
+        assertThat(warmUps(Map.of("compare.benchmarks", BENCHMARKS, "compare.warmup.long", "")))
+                .containsExactly(14, 14);
+    }
+
+    private static List<Integer> warmUps(final Map<String, String> settings) throws ProfileException {
+        return ComparisonPlans.of(BenchSettings.of(settings)).benchmarks().stream()
+                .map(ForkPlan::warmupIterations)
+                .toList();
+    }
+}
