@@ -18,7 +18,8 @@
  *   10 response                   client/EgressRing -> gateway/ReplyRouter -> ReplyWriter
  * </pre>
  *
- * <p>{@link io.balsa.node.CommandStage} defines times between these steps on the leader. A node can record them.
+ * <p>{@link io.balsa.node.CommandStage} names the points between these steps on the leader. A node can record when a command reaches each
+ * point.
  *
  * <p>{@code docs/architecture.md} describes reads, threads and files, and says where each rule is decided.
  */

@@ -292,7 +292,7 @@ class ArchitectureTest {
         return any.as("are " + what);
     }
 
-    /** A rule for a package that does not exist is fulfilled. */
+    /** A rule for a package that does not exist would always pass. */
     private static void check(final ArchRule rule) {
         rule.allowEmptyShould(true).check(BALSA);
     }

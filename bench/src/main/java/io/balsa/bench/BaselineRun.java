@@ -44,7 +44,7 @@ final class BaselineRun {
     private final boolean resumes;
 
     /**
-     * Creates it from the command's options.
+     * Creates this part from the command's options.
      *
      * @param save name of the baseline to save; blank or null for none, because Maven passes blanks for missing options
      * @param baseline name of the baseline to compare with; blank or null for none
@@ -141,7 +141,7 @@ final class BaselineRun {
                                 .toList()));
     }
 
-    /** Runs this build alone. If there is a baseline, compares the results with the baseline's saved ones. */
+    /** Runs this build alone. If there is a baseline, compares the results with the baseline's saved results. */
     private int alone(final Suite suite, final BaselineBuilds builds, final @Nullable Baseline then)
             throws IOException, InterruptedException {
         final Instant startedAt = Instant.now();

@@ -54,7 +54,7 @@ final class ComparisonOutcome {
         return path.toAbsolutePath().normalize();
     }
 
-    /** Returns the more serious exit code: a regression, then an invalid measurement, then an inconclusive one. */
+    /** Returns the more serious exit code: a regression is the most serious, then an invalid measurement, then an inconclusive result. */
     static int worse(final int one, final int other) {
         return RANKS.indexOf(one) > RANKS.indexOf(other) ? one : other;
     }

@@ -129,7 +129,7 @@ final class FlameOptions {
         return plans;
     }
 
-    /** Checks {@code --into} before minutes of profiling. */
+    /** Checks {@code --into} first, so that a mistake is not found only after minutes of profiling. */
     void check() {
         if (into != null && !ComparisonDirectory.isComparison(into) && !Files.isRegularFile(into.resolve("run.json"))) {
             throw new ParameterException(
@@ -144,7 +144,7 @@ final class FlameOptions {
                 : Files.createDirectories(into.resolve(FlameLinks.FOLDER));
     }
 
-    /** Draws pages. If there are no samples for one, it prints a message and the other pages are still drawn. */
+    /** Draws pages. If a page has no samples, prints a message and continues with the other pages. */
     List<Path> draw(final Drawing drawing) throws IOException, InterruptedException {
         try {
             return drawing.draw();

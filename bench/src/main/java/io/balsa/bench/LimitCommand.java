@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Measures how long this machine itself needs for a typical durable commit. */
+/** Measures how long the hardware alone needs for a typical durable commit. */
 @Command(
         name = "limit",
         description = {

@@ -50,7 +50,7 @@ final class ReportCommand implements Callable<Integer> {
         return RunCommand.tell(RunDirectory.open(run), System.out);
     }
 
-    /** Judges a comparison that was killed. It has no verdicts yet, or old ones from its last report. */
+    /** Judges a comparison that was killed. Such a comparison has no verdicts yet, or has outdated verdicts from its last report. */
     private static void judgeIfKilled(final ComparisonDirectory directory) throws IOException {
         final ComparisonRecord begun = directory.read();
         if (begun.verdicts().isEmpty() || begun.cutShort()) {

@@ -188,7 +188,10 @@ final class RunCommand implements Callable<Integer> {
         return path.toAbsolutePath().normalize();
     }
 
-    /** Returns which cluster to measure. A running cluster is contacted now, so that a wrong address fails before minutes of measuring. */
+    /**
+     * Returns which cluster to measure. A running cluster is contacted now, so that a wrong address fails at once, and not after minutes of
+     * measuring.
+     */
     private ClusterSource source(final Profile profile) {
         if (cluster.isEmpty()) {
             return ClusterSource.started(profile.settings().text(BenchSetting.CLUSTER_FORM));

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The exit codes and the output of comparisons. */
+/** Tests the exit codes and the output of comparisons. */
 class ComparisonOutcomeTest {
     private static ComparisonRecord comparison(final Outcome allocation, final Outcome... outcomes) {
         return comparison(List.of(), allocation, outcomes);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Invalid options for flame graphs, and the flame graphs of a comparison. */
+/** Tests invalid options for flame graphs, and the flame graphs of a comparison. */
 class FlameCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -28,7 +28,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of a run that was killed. */
+/** Tests the files that a killed run leaves behind. */
 class KilledRunTest {
     /** An error that no code handles. Nothing is written afterwards, as after {@code kill -9}. */
     private static final Error KILL = new Error("killed");

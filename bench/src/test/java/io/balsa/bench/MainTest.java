@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Error messages for an invalid command line or directory. */
+/** Tests the error messages for an invalid command line or directory. */
 class MainTest {
     private final StringWriter said = new StringWriter();
 
@@ -59,7 +59,7 @@ class MainTest {
         }
     }
 
-    /** An uncertain comparison advises to continue it with these options. */
+    /** After an inconclusive comparison, the output recommends these options. */
     @ParameterizedTest
     @ValueSource(strings = {"ab", "gate", "run"})
     void shouldTakeTheOptionsThatAnUncertainComparisonAdvises(final String command) {

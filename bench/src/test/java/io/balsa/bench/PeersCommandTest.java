@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which options are rejected before anything is built or started. */
+/** Tests which options are rejected before anything is built or started. */
 class PeersCommandTest {
     private final StringWriter said = new StringWriter();
 

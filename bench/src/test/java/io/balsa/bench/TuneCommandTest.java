@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Which options are rejected before anything is measured. */
+/** Tests which options are rejected before anything is measured. */
 class TuneCommandTest {
     @TempDir
     private Path profiles;

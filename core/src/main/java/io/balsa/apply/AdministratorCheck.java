@@ -18,7 +18,7 @@ public final class AdministratorCheck {
         this.apply = apply;
     }
 
-    /** Returns whether the state machine can decide now. It cannot while it loads a snapshot. */
+    /** Returns whether the state machine can decide now. It cannot decide while it loads a snapshot. */
     public boolean isPossible() {
         return !apply.isAwaitingRestore();
     }
@@ -33,7 +33,7 @@ public final class AdministratorCheck {
     }
 
     /**
-     * Returns why a client may not administer the cluster, or null if it may. Call this only if the check {@link #isPossible}.
+     * Returns why a client may not administer the cluster, or null if it may. Call this only if {@link #isPossible} returns true.
      *
      * @param credentials the credentials that the client has sent
      */

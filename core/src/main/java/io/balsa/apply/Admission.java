@@ -10,6 +10,6 @@ public enum Admission {
     SESSION_UNKNOWN,
     /** Already applied, and the client has acknowledged the reply. Not applied again. */
     REPLY_EVICTED,
-    /** Not applied, because the sequence number is after the window of the session. */
+    /** Not applied, because the sequence number is beyond the window of the session. */
     WINDOW_EXCEEDED
 }

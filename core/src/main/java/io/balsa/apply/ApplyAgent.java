@@ -20,7 +20,7 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies committed entries in log order, sends replies to clients, and executes queries when they are allowed.
+ * Applies committed entries in log order, sends replies to clients, and executes queries when they are ready.
  *
  * <p>Each entry is applied once. If the egress ring is full, the agent waits until its current reply is sent. A node that does not send
  * replies still applies the same entries and stores the same replies in the {@link SessionTable}. So it can answer clients that ask again.
@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Ownership: the agent owns the cursor, the state machine, the session table and the consumer side of the read queue. {@link #onClose}
  * closes only the state machine.
  *
- * <p>Errors: an exception while an entry is applied leaves as an {@link ApplyException} that names the entry. Each later {@link #doWork}
- * throws it again, so no entry is ever skipped. But most exceptions of the state machine are only reported to the client, see
- * {@link MachineCalls}. Exceptions about damage in the log are not changed.
+ * <p>Errors: if applying an entry throws an exception, it is wrapped in an {@link ApplyException} that names the entry. Each later
+ * {@link #doWork} throws it again, so no entry is ever skipped. But most exceptions of the state machine are only reported to the client,
+ * see {@link MachineCalls}. Exceptions about a damaged log are not wrapped.
  */
 public final class ApplyAgent implements Agent {
     private final LogCursor cursor;
@@ -72,9 +72,10 @@ public final class ApplyAgent implements Agent {
      * Creates an agent that starts with the first entry of the log.
      *
      * @param memberships receives each membership entry when it is applied
-     * @param gatewayId id of this node's gateway, which identifies the sessions that it has requested
+     * @param gatewayId id of this node's gateway, which identifies the sessions that were opened through this node
      * @param batchLimit maximum number of entries, and of queries, per {@link #doWork}, at least 1
-     * @param maxResponseLength maximum length of a response to a query in bytes, at least 1; also for commands while the log has no limit
+     * @param maxResponseLength maximum length of a response to a query in bytes, at least 1; it also applies to commands while the log sets
+     *     no limit
      */
     public ApplyAgent(
             final LogCursor cursor,
@@ -152,7 +153,7 @@ public final class ApplyAgent implements Agent {
     }
 
     /**
-     * Answers a query from the current state, before all queries that wait.
+     * Answers a query from the current state, ahead of all waiting queries.
      *
      * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}, and not while {@link #isAwaitingRestore}.
      *
@@ -178,7 +179,7 @@ public final class ApplyAgent implements Agent {
         return appliedTerm;
     }
 
-    /** Returns the hashes of the state at some indexes. Threading: the thread that runs the agent. */
+    /** Returns the recent hashes of the state, by log index. Threading: the thread that runs the agent. */
     public StateHashes hashes() {
         return hashes;
     }
@@ -188,7 +189,7 @@ public final class ApplyAgent implements Agent {
         return users;
     }
 
-    /** Returns the check of clients that want to administer the cluster. */
+    /** Returns the object that checks whether a client may administer the cluster. */
     public AdministratorCheck administrators() {
         return new AdministratorCheck(stateMachine, this);
     }
@@ -221,8 +222,8 @@ public final class ApplyAgent implements Agent {
     }
 
     /**
-     * Replaces sessions, state and applied index with those of a snapshot. The next applied entry is the one after its index. If this fails
-     * half-way, the agent never does anything again, and a restart loads the snapshot again.
+     * Loads the sessions, the state and the applied index from a snapshot. The next applied entry is the one after its index. If this fails
+     * half-way, the agent stops permanently. A restart loads the snapshot again.
      *
      * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}. After {@link #awaitRestore}, any other thread.
      *
@@ -296,12 +297,12 @@ public final class ApplyAgent implements Agent {
         return clock.nextExpiryMs();
     }
 
-    /** Returns the number of commands applied since the start, without duplicates. */
+    /** Returns the number of commands applied since the start, not counting duplicates. */
     public long commandCount() {
         return commandEntries.count();
     }
 
-    /** Returns the number of queries executed since the start, without rejected ones. */
+    /** Returns the number of queries executed since the start, not counting rejected ones. */
     public long queryCount() {
         return queries.count();
     }

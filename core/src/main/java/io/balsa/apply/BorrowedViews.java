@@ -1,8 +1,8 @@
 package io.balsa.apply;
 
 /**
- * Defines whether borrowed buffers are revoked after a callback returns. A state machine that uses one too late then gets an exception.
- * This is enabled in tests.
+ * Defines whether borrowed buffers are revoked after a callback returns. A state machine that uses such a buffer too late then gets an
+ * exception. This is enabled in tests.
  */
 final class BorrowedViews {
     /** Enabled by {@code -Dbalsa.checks=true}. It is a constant, so the check costs nothing if it is disabled. */

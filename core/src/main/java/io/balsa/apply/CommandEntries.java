@@ -44,7 +44,7 @@ final class CommandEntries {
         command = new EntryCommand(sessions);
     }
 
-    /** Returns the number of commands applied since the start, without duplicates. */
+    /** Returns the number of commands applied since the start, not counting duplicates. */
     long count() {
         return count.getAcquire();
     }

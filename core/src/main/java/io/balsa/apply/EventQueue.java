@@ -12,7 +12,7 @@ import org.agrona.MutableDirectBuffer;
  */
 final class EventQueue {
     private final ReplyStore store;
-    /** Ids of the events in the store, by the low bits of their numbers. The length is a power of two. */
+    /** Ids of the events in the store. The array index is the low bits of the event number. The length is a power of two. */
     private int[] ids = new int[4];
 
     private long firstNumber;
@@ -26,7 +26,7 @@ final class EventQueue {
         nextNumber = firstNumber;
     }
 
-    /** Returns the number of the oldest event that is still here, or {@link #nextNumber} if there is none. */
+    /** Returns the number of the oldest stored event, or {@link #nextNumber} if there is none. */
     long firstNumber() {
         return firstNumber;
     }
@@ -36,12 +36,12 @@ final class EventQueue {
         return nextNumber;
     }
 
-    /** Returns the length of an event that is still here. */
+    /** Returns the length of a stored event. */
     int length(final long number) {
         return store.length(id(number));
     }
 
-    /** Copies an event that is still here. There must be space for its {@link #length}. */
+    /** Copies a stored event. There must be space for its {@link #length}. */
     void copyTo(final long number, final MutableDirectBuffer target, final int offset) {
         store.copyTo(id(number), target, offset);
     }

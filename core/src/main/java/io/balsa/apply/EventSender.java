@@ -39,7 +39,10 @@ final class EventSender {
         events.listen(this::onChanged);
     }
 
-    /** A client wants the events after a number. Only the request of its newest connection is kept. That connection has the highest id. */
+    /**
+     * Records that a client wants the events after a number. Only the request of its newest connection is kept. That connection has the
+     * highest id.
+     */
     void ask(final long connectionId, final long correlationId, final long sessionId, final long afterNumber) {
         Request request = requestBySession.get(sessionId);
         if (request == null) {
@@ -79,7 +82,7 @@ final class EventSender {
     }
 
     /**
-     * Answers the requests whose answer is ready, as far as the egress ring has space.
+     * Answers the requests whose answer is ready, until the egress ring is full.
      *
      * @param limit starts again with this call
      * @return the number of requests that were looked at
@@ -114,7 +117,7 @@ final class EventSender {
         return true;
     }
 
-    /** Returns the length of the answer, 0 if there are no new events. An event that never fits into an answer counts as missed. */
+    /** Returns the length of the answer, 0 if there are no new events. An event that is too long for any answer counts as missed. */
     private int fill(final Request request) {
         final EventQueue queue = events.queue(request.sessionId);
         if (queue == null || queue.nextNumber() - 1 <= request.afterNumber) {

@@ -20,11 +20,12 @@ import org.jspecify.annotations.Nullable;
  * that all nodes make at the same position of the log.
  *
  * <ul>
- *   <li>If a command throws, it fails. State machines are deterministic, so it fails on all nodes. If the exception stopped the node, it
- *       would stop all nodes, and again after each restart.
+ *   <li>If a command throws an exception, only that command fails. State machines are deterministic, so it fails on all nodes. If the
+ *       exception stopped the node, it would stop all nodes, and again after each restart.
  *   <li>If a query throws, the client gets the reason. If {@link #canTake} throws, the result is false. If the exception stopped the node,
  *       the client would repeat the request on the next node, until all nodes had stopped.
- *   <li>If {@link #beginSnapshot} throws, there is no snapshot. All nodes take one at the same index, so the exception would stop all of them.
+ *   <li>If {@link #beginSnapshot} throws, there is no snapshot. If the exception stopped the node, it would stop every node at its next
+ *       snapshot.
  *   <li>If the problem affects only this node, such as its memory, its disk or its JVM, the exception stops the node.
  * </ul>
  *
@@ -120,7 +121,7 @@ final class MachineCalls {
     }
 
     /**
-     * Calls {@link StateMachine#canTake}. If this throws, the command may not be added to the log, because applying it could throw, too.
+     * Calls {@link StateMachine#canTake}. If this throws, the command must not be added to the log, because applying it could throw, too.
      */
     boolean canTake(final DirectBuffer buffer, final int offset, final int length, final long pendingBytes) {
         question.wrap(buffer, offset, length);
@@ -133,7 +134,7 @@ final class MachineCalls {
         }
     }
 
-    /** Calls {@link StateMachine#beginSnapshot}. If this throws, the result fails when it is written. */
+    /** Calls {@link StateMachine#beginSnapshot}. If this throws, returns a view that fails when it is written. */
     @Nullable
     StateSnapshot beginSnapshot() {
         try {
@@ -209,7 +210,10 @@ final class MachineCalls {
         return false;
     }
 
-    /** Throws errors that must stop the node. A query changes nothing, so the state is undamaged even after a lack of memory or stack. */
+    /**
+     * Throws errors that must stop the node. A query changes nothing, so the state is undamaged even after an {@code OutOfMemoryError} or a
+     * stack overflow.
+     */
     static void throwUnlessHarmless(final Throwable thrown) {
         if (thrown instanceof VirtualMachineError error
                 && !(thrown instanceof OutOfMemoryError || thrown instanceof StackOverflowError)) {

@@ -65,7 +65,7 @@ final class OwnerImage {
     /**
      * Reads the owners by session id, if the next part of a snapshot contains them.
      *
-     * @param header the first 16 bytes of the next part, which were read before; afterwards those of the sessions
+     * @param header the first 16 bytes of the next part, which were read before; on return, it contains the first 16 bytes of the sessions
      */
     static Map<Long, String> load(final SnapshotSource source, final UnsafeBuffer header) {
         final Map<Long, String> owners = new LinkedHashMap<>();

@@ -5,7 +5,7 @@ import io.balsa.client.ResponseStatus;
 import org.agrona.DirectBuffer;
 
 /**
- * The only reply that may wait for space in the egress ring.
+ * Holds a reply that waits for space in the egress ring. At most one reply waits.
  *
  * <p>An entry is applied once, but its reply may need several attempts. So the reply is stored here, independent of the position in the
  * log. Until it is sent, no other entry is applied and no query is executed. The bytes of the reply stay in the response buffer.
@@ -53,8 +53,8 @@ final class PendingReply {
     }
 
     /**
-     * Sends the reply of a command if this node {@link #isResponding responds}, or stores it if the ring is full. The log may allow longer
-     * responses than the ring of this node. The client then gets only that information.
+     * Sends the reply of a command if this node {@link #isResponding responds}, or stores it if the ring is full. The limit in the log may
+     * allow a response that does not fit into this node's ring. The client is then told that the response is too large.
      */
     void command(final long session, final long commandSequence, final ResponseStatus result, final int replyLength) {
         if (!responding) {

@@ -39,7 +39,7 @@ final class QueryRunner {
         this.maxResponseLength = maxResponseLength;
     }
 
-    /** Returns the number of executed queries, without rejected ones. */
+    /** Returns the number of executed queries, not counting rejected ones. */
     long count() {
         return count.getAcquire();
     }
@@ -96,7 +96,7 @@ final class QueryRunner {
     /**
      * Answers a query that does not wait in the queue.
      *
-     * @param limit starts again with the first such query after each {@link #run}
+     * @param limit the work limit; it restarts at the first such query after each {@link #run}
      * @return false if the query must wait for the next duty cycle, because there is other work or a reply must wait
      */
     boolean answer(

@@ -65,8 +65,8 @@ public final class ReadQueue {
     }
 
     /**
-     * Returns the minimum capacity for a maximum length of queries. It is twice the length of the record, because a record does not wrap
-     * around the end of the ring. So nearly the same space may be unused before it.
+     * Returns the minimum capacity for a maximum length of queries. It is twice the length of the longest record. A record does not wrap
+     * around the end of the ring, so padding of nearly the same length may come before it.
      *
      * @param maxQueryLength maximum length of a query in bytes, from 0 to 2^29 - 48
      */
@@ -95,7 +95,7 @@ public final class ReadQueue {
         return offer(ReadRecord.QUERY, readId, connectionId, correlationId, buffer, offset, length);
     }
 
-    /** Adds a query that accepts an old state, if the state of this node may be too old for it. Otherwise like {@link #offer}. */
+    /** Like {@link #offer}, for a local query. Such a query is queued only if the state of this node may be too old for it. */
     public boolean offerLocal(
             final long readId,
             final long connectionId,
@@ -155,7 +155,7 @@ public final class ReadQueue {
     }
 
     /**
-     * Allows all pending queries up to a read id. They are executed after {@code index} is applied.
+     * Confirms all pending queries up to a read id. They are executed after {@code index} is applied.
      *
      * @param index log index, at least 0
      */
@@ -172,8 +172,8 @@ public final class ReadQueue {
     }
 
     /**
-     * Rejects all queries that were already pending at the previous call. With calls at regular times, this limits how long a query waits for
-     * its confirmation.
+     * Rejects all queries that were already pending at the previous call. If it is called at regular intervals, this method limits how long
+     * a query waits for its confirmation.
      *
      * @return whether there was such a query
      */

@@ -34,8 +34,8 @@ final class ReplicatedClock implements Timers {
     }
 
     /**
-     * Sets the clock to the time in an entry, and expires at most one timer. So a node with a million expired timers still answers its
-     * members between them.
+     * Sets the clock to the time in an entry, and expires at most one timer. So even with a million expired timers, the node can answer the
+     * other members between two timers.
      *
      * @return whether the entry is complete; otherwise this method must be called again with the same entry
      */
@@ -62,7 +62,10 @@ final class ReplicatedClock implements Timers {
         return timeMs == 0 && timers.size() == 0 ? null : new ClockImage(timeMs, timers.view());
     }
 
-    /** Replaces time and timers with those of a snapshot. Without a clock in the snapshot, the time is 0. */
+    /**
+     * Sets the time from a snapshot, and removes all timers. The caller restores the snapshot's timers next. Without a clock in the
+     * snapshot, the time is 0.
+     */
     void restart(final long newTimeMs) {
         if (newTimeMs != 0) {
             timed();

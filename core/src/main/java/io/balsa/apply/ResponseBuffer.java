@@ -9,7 +9,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The only response that is being written or waits to be sent.
+ * Holds the current response while it is written, and until it is sent.
  *
  * <p>Threading: the apply thread. Ownership: the state machine borrows the view between {@link #open} and {@link #seal}. The bytes do not
  * change until the next {@code open}.
@@ -45,14 +45,14 @@ final class ResponseBuffer implements ResponseWriter {
         return memory;
     }
 
-    /** Ends the access of the state machine. */
+    /** Revokes the state machine's access to the buffer. */
     void seal() {
         if (BorrowedViews.REVOKED) {
             view.wrap(0, 0);
         }
     }
 
-    /** Replaces the response with a text for people. If the text is too long, the rest is cut off. */
+    /** Replaces the response with a readable message. If the text is too long, the rest is cut off. */
     void explain(final String text) {
         final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         length = Math.min(bytes.length, capacity);

@@ -84,7 +84,7 @@ final class Session {
         return sequence <= ackedSequence;
     }
 
-    /** Returns whether a command that is not forgotten is after the window. Uses a difference, because a sum may overflow. */
+    /** Returns whether a command that is not forgotten is beyond the window. Uses a subtraction, because an addition could overflow. */
     boolean isBeyondWindow(final long sequence) {
         return sequence - ackedSequence > window;
     }
@@ -161,7 +161,7 @@ final class Session {
         return hash;
     }
 
-    /** Uses a counter, because the highest possible sequence number has no successor that could end the loop. */
+    /** The loop uses a separate counter, because the sequence number could overflow before the loop ends. */
     private void freeUntil(final long lastSequence, final ReplyStore store) {
         final long count = lastSequence - ackedSequence;
         for (int i = 1; i <= count; i++) {

@@ -45,7 +45,9 @@ final class SessionCalls implements SessionTable.Listener {
         call(sessionId, reason);
     }
 
-    /** Called after the command version has increased. Reports the open sessions if the state machine knows sessions from now on. */
+    /**
+     * Called after the command version has increased. Reports the open sessions if the new version makes the state machine track sessions.
+     */
     void onVersion(final int previousVersion, final SessionTable sessions) {
         if (previousVersion < since && version.inForce() >= since) {
             events.activate(true);

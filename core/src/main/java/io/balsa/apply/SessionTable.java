@@ -18,16 +18,17 @@ import org.jspecify.annotations.Nullable;
  * Manages the client sessions of a replica. It ensures that each command takes effect exactly once, even if the log contains it several
  * times (dissertation, section 6.3).
  *
- * <p>The table is part of the replicated state. Each decision depends only on the log entries so far, so all replicas decide alike. The
- * limits come from the entries that open sessions. The least recently used session is the one whose last entry has the lowest index.
+ * <p>The table is part of the replicated state. Each decision depends only on the log entries so far, so all replicas make the same
+ * decisions. The limits come from the entries that open sessions. The least recently used session is the one whose last entry has the
+ * lowest index.
  *
  * <p>The state is hashed and written in a fixed order: from the least to the most recently used session, and in each session by sequence
  * number.
  *
  * <p>Memory: each open session needs about 150 bytes and 4 bytes for each command of its window, whose size is rounded up to a power of
- * two. Replies are in off-heap blocks of {@value ReplyStore#BLOCK_LENGTH} bytes. All replies together use at most {@code maxReplyBytes}, or
- * the memory for the replies of one session if that is more. Memory is reused but never released, so a table that has reached its full size
- * allocates nothing.
+ * two. Replies are in off-heap blocks of {@value ReplyStore#BLOCK_LENGTH} bytes. All replies together use at most {@code maxReplyBytes}.
+ * They exceed this limit only if the replies of a single session do. Memory is reused but never released, so a table that has reached its
+ * full size allocates nothing.
  *
  * <p>Threading: the apply thread. Ownership: buffers are borrowed for the call.
  */
@@ -59,8 +60,8 @@ public final class SessionTable {
     /** Objects of closed sessions, for reuse. */
     private final ArrayDeque<Session> spare = new ArrayDeque<>();
     /**
-     * Connects the two ends of the list of sessions, which is in the order of last use. {@code newer} is the least recently used session,
-     * and {@code older} the most recently used one.
+     * Sentinel of the circular list of sessions, which is ordered by last use. {@code newer} is the least recently used session, and
+     * {@code older} the most recently used one.
      */
     private final Session ends = new Session();
 
@@ -93,10 +94,10 @@ public final class SessionTable {
      * Opens a session and applies the limits in its entry. Evicts the least recently used sessions that exceed these limits.
      *
      * @param sessionId index of the entry
-     * @param window maximum number of commands without an acknowledged reply; changed to the range from 1 to {@link #MAX_WINDOW}
+     * @param window maximum number of commands without an acknowledged reply; clamped to the range from 1 to {@link #MAX_WINDOW}
      * @param maxSessions maximum number of open sessions from now on, including this one; at least 1 is used
      * @param maxReplyBytes maximum memory for stored replies from now on; 0 or less: no limit
-     * @return the window after this change
+     * @return the window that is actually used
      */
     public int open(final long sessionId, final int window, final int maxSessions, final long maxReplyBytes) {
         final Session session = newSession(sessionId, Math.min(Math.max(window, 1), MAX_WINDOW));

@@ -30,17 +30,17 @@ public final class SessionUsers {
         connections = userByConnectionId;
     }
 
-    /** Returns whether the state machine knows users in any version. */
+    /** Returns whether the state machine supports users in any version. */
     public boolean areKnown() {
         return since != StateMachine.NO_USERS;
     }
 
-    /** Returns whether new sessions get the owner in their entry. */
+    /** Returns whether the owner in the entry of a new session takes effect. */
     public boolean areActive() {
         return version.inForce() >= since;
     }
 
-    /** Returns false if a session is open and has another owner. */
+    /** Returns false if a session is open and belongs to another user. */
     public boolean mayUse(final long sessionId, final String user) {
         final String owner = sessions.ownerOf(sessionId);
         return owner == null || owner.equals(user);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Writes snapshots, one at a time. Each duty cycle writes a limited number of bytes.
  *
  * <p>Threading: the apply thread calls {@link #offer}, {@link #isBusy} and {@link #poll}. All other methods run on the thread of the agent,
- * which blocks for the disk, so it must be a separate thread. Snapshots and results are passed with release and acquire.
+ * which does blocking disk I/O, so it must be a separate thread. Snapshots and results are passed with release and acquire.
  *
  * <p>Errors: an error of the disk or of the state view, or too little memory, ends only this snapshot. {@link #poll} reports it, the file is
  * deleted, and the previous snapshot stays the newest one.
@@ -54,7 +54,7 @@ public final class SnapshotAgent implements Agent {
             throw new IllegalStateException("a snapshot is being written already: offered=" + taken.head());
         }
         busy = true;
-        // With a weaker order, this thread and onClose could each miss what the other one has written.
+        // With weaker memory ordering, this thread and onClose could each miss what the other one has written.
         offered.set(taken);
         if (closed) {
             closeOffered();
@@ -93,7 +93,8 @@ public final class SnapshotAgent implements Agent {
         } catch (final Exception e) {
             end(underWay, null, e);
         } catch (final OutOfMemoryError | StackOverflowError e) {
-            // The state is unchanged. If the error stopped this node, it would also stop the others at their snapshots.
+            // The state is unchanged. If the error stopped this node, it would also stop the other nodes when they take
+            // their snapshots.
             end(underWay, null, new IllegalStateException("too little memory to write the snapshot: cause=" + e, e));
         }
         return 1;

@@ -60,7 +60,7 @@ public final class StateHashes {
         return nextIndex;
     }
 
-    /** Forgets all hashes, because the state was replaced by that at an index. */
+    /** Forgets all hashes, because the state was replaced by the state at the given index. */
     void restart(final long appliedIndex) {
         Arrays.fill(indexes, 0);
         newestIndex = 0;

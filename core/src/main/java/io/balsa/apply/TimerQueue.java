@@ -17,11 +17,11 @@ final class TimerQueue {
     private static final int INITIAL_CAPACITY = 64;
     private static final long NONE = -1;
 
-    /** For each place in the heap, the expiry and the slot of the timer. The first place has the earliest one. */
+    /** For each place in the heap, the expiry and the slot of the timer. The first place has the earliest expiry. */
     private long[] expiries = new long[INITIAL_CAPACITY];
 
     private int[] slots = new int[INITIAL_CAPACITY];
-    /** For each slot, the id of the timer and its place in the heap. A free slot has the next free slot instead. */
+    /** For each slot, the id of the timer and its place in the heap. A free slot holds the number of the next free slot instead. */
     private long[] ids = new long[INITIAL_CAPACITY];
 
     private int[] places = new int[INITIAL_CAPACITY];

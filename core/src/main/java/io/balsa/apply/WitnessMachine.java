@@ -11,8 +11,8 @@ import io.balsa.statemachine.StateSnapshot;
 import org.agrona.DirectBuffer;
 
 /**
- * The state machine that a witness runs instead of that of the service. It has no state, because the log of a witness contains no commands. The
- * node still applies the log, to follow the membership, and takes snapshots, to shorten the log.
+ * The state machine that a witness runs instead of the service's state machine. It has no state, because the log of a witness contains no
+ * commands. The node still applies the log, so that it knows the membership. It also takes snapshots, so that the log stays short.
  *
  * <p>Threading: stateless.
  */
@@ -25,7 +25,7 @@ public final class WitnessMachine implements StateMachine {
         // There is no state.
     }
 
-    /** Handles an entry without its payload. Any other state machine would lack a command. */
+    /** Handles an entry without its payload. Throws an exception for any other state machine, because that one would miss a command. */
     static void skipEntry(final StateMachine machine) {
         if (!(machine instanceof WitnessMachine)) {
             throw new IllegalStateException("the entry comes from the log of a witness, and has no payload");

@@ -4,13 +4,14 @@ import org.agrona.BitUtil;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Limits the work of the apply thread in one duty cycle: the number of entries, queries or answers with events, and their time. Between two
- * cycles, the node answers its members. Without the time limit, a leader with slow commands would lose its leadership again and again.
+ * Limits the work of the apply thread in one duty cycle: both the number of items and the time spent. An item is an entry, a query or an
+ * answer with events. Between two cycles, the node answers its members. Without the time limit, a leader with slow commands would lose its
+ * leadership again and again.
  *
  * <p>Threading: the apply thread.
  */
 final class WorkLimit {
-    /** Maximum number of entries or queries between two reads of the clock. A read can take as long as a short command. */
+    /** Maximum number of entries or queries between two reads of the clock. Reading the clock can take as long as a short command. */
     private static final int MOST_PER_LOOK = 8;
 
     private final int maxCount;

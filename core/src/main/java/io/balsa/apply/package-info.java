@@ -28,8 +28,9 @@
  * <ul>
  *   <li>Each command contains the sequence number up to which the client has received all replies. The replicas delete these replies. A
  *       repetition of such a command is rejected as {@code REPLY_EVICTED} and never applied.
- *   <li>A session may be ahead of that number by at most its window. Inside the window, commands may be in the log in any order, which
- *       happens after a client has sent them again. Commands after the window are rejected as {@code WINDOW_EXCEEDED}.
+ *   <li>The sequence number of a command may exceed that number by at most the session's window. Inside the window, commands may be in the
+ *       log in any order, which happens after a client has sent them again. Commands beyond the window are rejected as
+ *       {@code WINDOW_EXCEEDED}.
  *   <li>The number of sessions and the bytes of replies are limited. If a limit is exceeded, the least recently used session is evicted.
  *       Its later commands are rejected as {@code SESSION_UNKNOWN}, and its client must treat the outcome of all commands without a reply
  *       as unknown.
@@ -38,11 +39,11 @@
  * <p>All replicas must make the same decisions, otherwise some would apply a command that others reject. So each decision depends only on
  * the log. The limits are in the entry that opens a session. "Recently used" refers to the position in the log, not to a clock.
  *
- * <p>Responses are part of the replicated state, and so is their maximum length. This limit is in the log with the other ones. If the
- * buffers of a node are smaller than a response, the node stores the response but answers {@code RESPONSE_TOO_LARGE}.
+ * <p>Responses are part of the replicated state, and so is their maximum length. This limit is stored in the log, like the other limits. If
+ * the buffers of a node are smaller than a response, the node stores the response but answers {@code RESPONSE_TOO_LARGE}.
  *
- * <p>Members of the first release ignore the limit in the log and use {@code max.response.bytes}. So the start of the limit depends on the
- * cluster:
+ * <p>Members of the first release ignore the limit in the log and use {@code max.response.bytes}. So the point at which the limit takes
+ * effect depends on the cluster:
  *
  * <ul>
  *   <li>If the first entry of the log has an {@link io.balsa.log.LogOrigin origin}, a later release has created the log. The limit is then
@@ -66,7 +67,7 @@
  * reads the version from each command and does not store it. Snapshots contain it.
  *
  * <p>A node with an older state machine can still receive such a log, for example if it returned to its old build. It stops at the entry or
- * at the snapshot and reports the reason. The first release stops there, too, because it does not know the type of the entry, and it
+ * at the snapshot and reports the reason. A node of the first release also stops at the entry, because it does not know its type. It also
  * rejects such a snapshot.
  *
  * <h2>Time and timers</h2>
@@ -92,8 +93,8 @@
  *
  * <h2>Events</h2>
  *
- * <p>The state machine can send {@link io.balsa.statemachine.Events} to sessions. Every replica numbers and keeps them, so a client can get them
- * from each leader:
+ * <p>The state machine can send {@link io.balsa.statemachine.Events} to sessions. Every replica numbers and keeps them, so a client can get
+ * them from any leader:
  *
  * <pre>{@code
  *   client                                  node
@@ -120,7 +121,7 @@
  * core reports the index that must be applied first, or that the query cannot be executed. {@code ReadQueue} holds the query until then.
  * Each query gets exactly one response, which may be {@code NOT_LEADER}.
  *
- * <p>A query with another {@link io.balsa.client.ReadMode} does not wait in the queue if the current state is new enough for it.
+ * <p>A query with another {@link io.balsa.client.ReadMode} does not wait in the queue if the current state is fresh enough for it.
  *
  * <h2>Snapshots (Raft paper, section 7)</h2>
  *
@@ -133,7 +134,7 @@
  *
  * <p>A snapshot contains the sessions and the state at the same index, so commands are still applied exactly once after it was loaded. The
  * apply thread only copies the sessions and waits until the state machine has created a view of its state. It then continues to apply
- * commands while the view is written. If loading a snapshot fails half-way, the node never applies anything again.
+ * commands while the view is written. If loading a snapshot fails half-way, the node applies no further entries.
  *
  * <h2>Back-pressure</h2>
  *

@@ -16,11 +16,11 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Reads an archive without changes, even while nodes write to it. It verifies every checksum. It also checks that each entry can be
+ * Reads an archive without changing it. Nodes may write to it meanwhile. It verifies every checksum. It also checks that each entry can be
  * replayed from a snapshot or from the empty state.
  *
- * <p>Threading: one owner; blocks for the disk. Errors: damage is reported in the result. A {@link StorageException} means that a folder cannot
- * be listed, that a file has another format, or that the files belong to different logs.
+ * <p>Threading: one owner; does blocking disk I/O. Errors: damage is reported in the result. A {@link StorageException} means that a folder
+ * cannot be listed, that a file has another format, or that the files belong to different logs.
  */
 public final class ArchiveCheck {
     /** Maximum number of attempts, because a running node may delete its oldest files during the check. */
@@ -148,7 +148,7 @@ public final class ArchiveCheck {
     }
 
     private void scan(final Path path, final FrameReader reader, final SpanFinder finder) {
-        // If the head is damaged, the name is all that is known about the entries.
+        // If the head is damaged, only the file name tells which entries it has.
         final long knownIndex = highestIndex;
         highestIndex = Math.max(knownIndex, ArchiveNames.indexOf(path));
         final EntryFile file = open(path);

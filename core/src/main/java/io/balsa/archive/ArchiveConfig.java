@@ -7,7 +7,7 @@ import java.nio.file.Path;
  *
  * @param directory an existing directory, in which the node creates its folder
  * @param nodeId id of the node
- * @param maxBytes the oldest files are deleted if the folder is larger. The newest base and the entries after it always stay
+ * @param maxBytes size limit of the folder; above it, the oldest files are deleted. The newest base and the entries after it always stay
  * @param unnoticedMs longest time in which a node may believe that it is up to date, although it has lost contact with the cluster
  */
 public record ArchiveConfig(Path directory, int nodeId, long maxBytes, long unnoticedMs) {
@@ -23,7 +23,7 @@ public record ArchiveConfig(Path directory, int nodeId, long maxBytes, long unno
         return maxBytes / BASES;
     }
 
-    /** Returns the target length of a file with entries, in bytes. */
+    /** Returns the target length of an entry file, in bytes. */
     long fileBytes() {
         return Math.min(MOST_FILE_BYTES, bytesPerBase() / 2);
     }

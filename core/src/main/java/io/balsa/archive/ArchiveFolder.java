@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The locked folder of a node in the archive. This class reads the head of each file, and ignores files with a damaged head.
  *
- * <p>Threading: one owner; blocks for the disk.
+ * <p>Threading: one owner; does blocking disk I/O.
  */
 final class ArchiveFolder implements AutoCloseable {
     private final Disk disk;
@@ -49,7 +49,7 @@ final class ArchiveFolder implements AutoCloseable {
                 path.resolve("lock"), Long.toString(ProcessHandle.current().pid()));
     }
 
-    /** Finds the files that were added or deleted by others, such as an operator. */
+    /** Detects files that another process or an operator has added or deleted. */
     void refresh() throws IOException {
         final Set<Path> files = new HashSet<>(disk.list(path));
         entries.keySet().retainAll(files);
@@ -172,7 +172,7 @@ final class ArchiveFolder implements AutoCloseable {
     void add(final SnapshotFile snapshot, final LongConsumer progress) throws IOException {
         final long freeBytes = disk.freeBytes(path).getAsLong();
         if (freeBytes < snapshot.length()) {
-            // Do not try: the copy would use up the space that entries and the archives of other nodes need.
+            // Do not even start: the copy would use up the space that entries and the archives of other nodes need.
             throw new StorageException("no space for a snapshot: folder=" + path + ", needed bytes=" + snapshot.length()
                     + ", free bytes=" + freeBytes + "; free space there, or lower archive.bytes");
         }
@@ -184,7 +184,7 @@ final class ArchiveFolder implements AutoCloseable {
         snapshots.put(copy, SnapshotCopy.copy(disk, snapshot.path(), copy, progress));
     }
 
-    /** Deletes the oldest files until the rest fits. The rest always begins with a snapshot. */
+    /** Deletes the oldest files until the folder is within its limit. The remaining files always begin with a snapshot. */
     void shrinkTo(final long maxBytes) throws IOException {
         for (final SnapshotFile base : new ArrayList<>(snapshots.values())) {
             if (bytes() <= maxBytes) {

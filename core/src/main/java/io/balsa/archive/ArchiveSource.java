@@ -17,13 +17,13 @@ public interface ArchiveSource {
     /** Returns the time of this machine. */
     long timeMs();
 
-    /** Returns the last time at which the node had applied everything that was committed, 0 if there was none since its start. */
+    /** Returns the last time at which the node had applied everything that was committed, or 0 if that has not happened since its start. */
     long currentMs();
 
     /** Returns the newest snapshot of the node, or null if there is none. */
     @Nullable
     SnapshotFile newestSnapshot();
 
-    /** Reports a gap: the archive has continued with a snapshot, and lacks the entries of this range. Both indexes are inclusive. */
+    /** Reports a gap: the archive lacks the entries in this range, and continues with a snapshot. Both indexes are inclusive. */
     void onGap(long firstIndex, long lastIndex);
 }

@@ -20,7 +20,7 @@ public record ArchiveSpan(List<Base> bases, long lastIndex, long lastTerm, long 
      *
      * @param snapshot its file, or null for the empty state
      * @param index index of its last entry
-     * @param timeMs a time at which this entry existed, {@link Long#MAX_VALUE} if none is known
+     * @param timeMs a time at which this state already existed, {@link Long#MAX_VALUE} if none is known
      */
     public record Base(@Nullable Path snapshot, long index, long timeMs) {}
 
@@ -39,7 +39,7 @@ public record ArchiveSpan(List<Base> bases, long lastIndex, long lastTerm, long 
         return bases.get(0).timeMs();
     }
 
-    /** Returns whether the span contains the state of any time. Otherwise, only an index can select a state. */
+    /** Returns whether a state in this span can be selected by time. Otherwise, it can be selected only by index. */
     public boolean hasTimes() {
         return fromMs() <= untilMs;
     }

@@ -105,7 +105,7 @@ public final class Archiver implements AutoCloseable {
         nextCopyNs = clock.nanoTime() + INTERVAL_NS;
     }
 
-    /** Copies the newest snapshot after a gap, or if the entries after the last base have become too long. */
+    /** Copies the newest snapshot after a gap, or if too many bytes of entries follow the last base. */
     private void copySnapshot(final OpenArchive archive) throws IOException {
         final ArchiveFolder folder = archive.folder();
         final SnapshotFile snapshot = node.newestSnapshot();
@@ -117,7 +117,8 @@ public final class Archiver implements AutoCloseable {
         final long lastIndex = folder.lastIndex();
         if (lastIndex + 1 < log.firstIndex() && lastIndex < index) {
             final boolean isGap = !folder.isEmpty();
-            // Only this file names the origin. Without it, another log could continue the snapshot after a crash.
+            // Only this file names the origin. Without this file, entries of another log could be appended to the
+            // snapshot after a crash.
             archive.entries().beginAfter(index, 0);
             if (tryAdd(archive, snapshot) && isGap) {
                 node.onGap(lastIndex + 1, index);
@@ -193,7 +194,7 @@ public final class Archiver implements AutoCloseable {
         return reason == null ? snapshotFailure : reason;
     }
 
-    /** Returns the time since the archive had all applied entries in nanoseconds, at most the time since the start. */
+    /** Returns how long ago the archive last had all applied entries, in nanoseconds. The result is at most the time since the start. */
     public long lagNs() {
         return Math.max(0, clock.nanoTime() - copiedNs);
     }

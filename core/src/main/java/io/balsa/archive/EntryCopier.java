@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies the applied entries of a node to the end of the newest span in its archive.
  *
- * <p>Threading: one owner; blocks for the disk. Errors: after an exception, the caller must close the copier.
+ * <p>Threading: one owner; does blocking disk I/O. Errors: after an exception, the caller must close the copier.
  */
 final class EntryCopier implements AutoCloseable {
     /** Maximum number of bytes per sync. Longer syncs would delay the syncs of the log on the same disk. */
@@ -50,8 +50,9 @@ final class EntryCopier implements AutoCloseable {
      * @return false if the log no longer has the next entry, or if the node is still behind its archive
      */
     boolean copy() throws IOException {
-        // In this order, the entries up to the index include all that were committed at newCurrentMs, and none after
-        // nowMs.
+        // The order of these reads matters. The entries up to the index then include all that were committed at
+        // newCurrentMs, and none
+        // committed after nowMs.
         final long newCurrentMs = node.currentMs();
         final long appliedIndex = node.appliedIndex();
         final long nowMs = node.timeMs();
@@ -117,7 +118,7 @@ final class EntryCopier implements AutoCloseable {
         }
         final int lastSeal = last == null ? 0 : last.head().lastSeal();
         if (lastSeal != 0 && log.read(lastIndex, lastIndex) != null && log.lastSeal() != lastSeal) {
-            // A cluster that does not sync can lose committed entries, and then commit others.
+            // A cluster that does not sync can lose committed entries, and then commit different ones.
             throw folder.foreign("different entry=" + lastIndex);
         }
         if (lastIndex < copiedIndex) {

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * A file with entries in an archive. Its head says how many bytes are valid; later bytes are ignored.
+ * An entry file: a file in an archive that contains log entries. Its head says how many bytes are valid; later bytes are ignored.
  *
  * @param path path of the file
  * @param head its first record

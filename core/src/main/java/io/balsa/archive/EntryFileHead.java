@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first record of a file with entries. Times are milliseconds since 1970.
+ * The first record of an entry file. Times are milliseconds since 1970.
  *
  * @param owner the log that the entries come from
  * @param firstIndex index of the first entry

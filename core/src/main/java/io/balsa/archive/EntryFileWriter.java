@@ -26,7 +26,7 @@ final class EntryFileWriter implements AutoCloseable {
     private long lastIndex;
     private int lastSeal;
 
-    /** Continues a file. */
+    /** Opens an existing file for appending. */
     EntryFileWriter(final Disk disk, final EntryFile existing) throws IOException {
         file = disk.open(existing.path());
         head = existing.head();
@@ -50,7 +50,7 @@ final class EntryFileWriter implements AutoCloseable {
         return new EntryFile(path, head);
     }
 
-    /** Appends the mark for the next entries. */
+    /** Appends the time mark for the next entries. */
     void mark(final TimeMark mark) throws IOException {
         mark.encode(markBuffer, checksum);
         write(markBytes.clear());

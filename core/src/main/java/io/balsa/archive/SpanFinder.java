@@ -29,7 +29,7 @@ final class SpanFinder implements EntryConsumer {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TimeEntryDecoder time = new TimeEntryDecoder();
 
-    /** The bases of the current run of entries. Without a base, the entries cannot be replayed. */
+    /** The bases of the current run of entries. Entries can be replayed only from a base. */
     private final List<Base> bases = new ArrayList<>();
 
     private long lastIndex = -1;
@@ -108,7 +108,7 @@ final class SpanFinder implements EntryConsumer {
         return spans;
     }
 
-    /** Ends the current span. Each snapshot before the next entries is a span of its own. */
+    /** Ends the current span. Each snapshot between this span and the next entries forms a span of its own. */
     private void endRun(final long nextBaseIndex) {
         if (!bases.isEmpty() && lastIndex > 0) {
             bases.replaceAll(this::withClock);

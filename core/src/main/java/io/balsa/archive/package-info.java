@@ -1,5 +1,6 @@
 /**
- * The archive: a copy of a node's committed log, and snapshots from which it can be replayed. It restores the state of any moment.
+ * The archive: a copy of a node's committed log, and snapshots from which it can be replayed. It allows restoring the state at any point in
+ * time.
  *
  * <pre>
  *   Archiver          keeps the archive of a running node; decides when to copy a snapshot, and handles failures
@@ -36,14 +37,14 @@
  * <h2>Crashes</h2>
  *
  * <p>A file gets its name when its head is durable. Entries are synced before the length in the head is updated, and the head fits into one
- * sector. So every byte up to {@code lengthBytes} is valid after any crash, and anything else is damage. The node copies the rest again
- * from its log.
+ * sector. So every byte up to {@code lengthBytes} is valid after any crash. An invalid byte there means damage. The node copies any later
+ * entries again from its log.
  *
  * <h2>Time</h2>
  *
- * <p>If the state machine uses the clock of the cluster, the log itself contains the times. For other state machines, a mark before each batch
- * says when the node has applied it. The head says until when the archive is complete. This distinguishes a quiet cluster from an archive that
- * has stopped.
+ * <p>If the state machine uses the clock of the cluster, the log itself contains the times. For other state machines, a mark before each
+ * batch says when the node has applied it. The head records the time up to which the archive is complete. This distinguishes a quiet
+ * cluster from an archive that has stopped.
  *
  * <h2>The node never waits</h2>
  *

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.agrona.collections.MutableReference;
 
 /**
- * Restores the state of a moment from an archive of the log, which is not changed. Nodes may be writing to it.
+ * Restores the state at a chosen point in time from an archive of the log. The archive is not changed, and nodes may be writing to it.
  *
  * <pre>{@code
  * ArchiveBackup archive = ArchiveBackup.of(new FileDisk(), Path.of("/mnt/backup/balsa"), bytes -> {});
@@ -33,8 +33,8 @@ import org.agrona.collections.MutableReference;
  *
  * <p>{@link NodeRestore} then creates the nodes of a new cluster from the backup.
  *
- * <p>Threading: one owner; blocks for the disk. Errors: {@link IllegalArgumentException} if the archive does not have the requested state,
- * {@link StorageException} if it cannot be read, {@link io.balsa.statemachine.ApplyException} if the state machine fails.
+ * <p>Threading: one owner; does blocking disk I/O. Errors: {@link IllegalArgumentException} if the archive does not have the requested
+ * state, {@link StorageException} if it cannot be read, {@link io.balsa.statemachine.ApplyException} if the state machine fails.
  */
 public final class ArchiveBackup {
     private static final long NO_LIMIT = Long.MAX_VALUE;
@@ -56,11 +56,11 @@ public final class ArchiveBackup {
     }
 
     /**
-     * Reads and checks all of an archive.
+     * Reads and checks a whole archive.
      *
      * @param archive the {@code archive.dir} of some nodes, or the folder of one node in it
      * @param progress receives the number of bytes after each read
-     * @throws IllegalArgumentException if the directory contains no archive, or those of different logs
+     * @throws IllegalArgumentException if the directory contains no archive, or archives of different logs
      */
     public static ArchiveBackup of(final Disk disk, final Path archive, final LongConsumer progress) {
         final List<ArchiveReport> nodes = ArchiveCheck.of(disk, archive, progress);
@@ -84,9 +84,9 @@ public final class ArchiveBackup {
     }
 
     /**
-     * Restores the state of a time. With a {@link io.balsa.statemachine.TimedStateMachine}, it has all commands that were acknowledged until then,
-     * and perhaps those of one more {@code timeStepMs}. With another state machine, it has no later command, but may lack those of the last
-     * moments before.
+     * Restores the state at a given time. With a {@link io.balsa.statemachine.TimedStateMachine}, the state has all commands that were
+     * acknowledged until then. It may also have commands from up to {@code timeStepMs} later. With any other state machine, it has no later
+     * command, but may lack commands from just before that time.
      *
      * @param stateMachines creates empty state machines, which are closed here or with the result
      */
@@ -102,7 +102,7 @@ public final class ArchiveBackup {
         return replay(part, stateMachines, index, NO_LIMIT);
     }
 
-    /** Restores the newest state. It is rejected if damage or a gap hides a newer one. */
+    /** Restores the newest state. Fails if the archive had an even newer state that damage or a gap makes unreachable. */
     public ReplayedState newest(final Supplier<? extends StateMachine> stateMachines) {
         final long index =
                 parts.stream().mapToLong(part -> part.span().lastIndex()).max().orElse(0);
@@ -124,7 +124,7 @@ public final class ArchiveBackup {
      * Applies the newest span of {@link #fullestNode} from its beginning, so that a tool can observe the effects of all its commands.
      *
      * @param stateMachine an empty state machine, which is closed here
-     * @return the index after which entries were applied: that of a snapshot, or 0
+     * @return the index after which entries were applied: the index of a snapshot, or 0
      */
     public long replayHistory(final StateMachine stateMachine) {
         final Part part = fullest();
@@ -214,7 +214,7 @@ public final class ArchiveBackup {
 
     private void apply(final Part part, final LogReplay replay, final long lastIndex, final long lastMs) {
         final ReplayRange range = new ReplayRange(replay, lastIndex, lastMs);
-        // The times in the log are better than marks, and the same in the archives of all nodes.
+        // The times in the log are more exact than time marks, and are the same in the archives of all nodes.
         final boolean usesMarks = replay.timeMs() == 0 && lastMs < part.span().firstClockMs();
         final MutableReference<TimeMark> mark = new MutableReference<>(new TimeMark(0, 0));
         ArchiveCheck.forEachEntry(

@@ -19,11 +19,12 @@ public final class LogHistory {
     private LogHistory() {}
 
     /**
-     * Applies the log from its first entry, or else from the oldest snapshot that it continues. The last entries may not be committed yet.
+     * Applies the log from its first entry. If the log is compacted, starts from the oldest snapshot that it continues from. The last
+     * entries may not be committed yet.
      *
      * @param stateMachine an empty state machine, which is closed here
      * @param progress receives the number of bytes after each read
-     * @return the index after which entries were applied: that of the snapshot, or 0
+     * @return the index after which entries were applied: the index of the snapshot, or 0
      * @throws StorageException if the directory cannot be read
      */
     public static long replay(

@@ -14,14 +14,14 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Creates a backup from the data directories of nodes, without a running cluster. It contains the newest state after the loss of a majority,
- * or an earlier state after a mistake. It joins the snapshots and logs of all directories, and applies the result to the state machine. The
- * directories are not changed.
+ * Creates a backup from the data directories of nodes, without a running cluster. Use it to get the newest state after the loss of a
+ * majority, or an earlier state after a mistake. This class combines the snapshots and logs of all directories, and applies the result to
+ * the state machine. The directories are not changed.
  *
  * <p>{@link NodeRestore} then creates the nodes of a new cluster from the backup.
  *
- * <p>Threading: one owner; blocks for the disk. Errors: {@link StorageException} if the directories cannot be read, {@link
- * io.balsa.statemachine.ApplyException} if the state machine fails.
+ * <p>Threading: one owner; does blocking disk I/O. Errors: {@link StorageException} if the directories cannot be read,
+ * {@link io.balsa.statemachine.ApplyException} if the state machine fails.
  */
 public final class OfflineBackup {
     private final Disk disk;
@@ -80,22 +80,25 @@ public final class OfflineBackup {
         return log.lastIndex();
     }
 
-    /** Returns the term of the entry at {@link #lastIndex}. If a witness has a later one, entries are missing that may have been acknowledged. */
+    /**
+     * Returns the term of the entry at {@link #lastIndex}. If a witness has a later term, entries are missing that may have been
+     * acknowledged.
+     */
     public long lastTerm() {
         return log.lastTerm();
     }
 
     /**
      * Returns the highest log index that any member is known to have reached. If this is more than {@link #lastIndex}, entries are missing
-     * that may have been acknowledged. Members whose directories are lost may have had even more.
+     * that may have been acknowledged. Members whose directories are lost may have had even more entries.
      */
     public long highestIndex() {
         return nodes.stream().mapToLong(RemainingNode::highestIndex).reduce(lastIndex(), Math::max);
     }
 
     /**
-     * Calls the consumer for each entry that a state lacks, if the entry is readable and may have been acknowledged. These are the entries after
-     * the requested index or time, and those after a missing part of the log.
+     * Calls the consumer for each readable entry that may have been acknowledged, but is not in the restored state. These are the entries
+     * after the requested index or time, and those after a missing part of the log.
      */
     public void forEachLeftOut(final ReplayedState state, final EntryConsumer consumer) {
         log.forEachAfter(state.lastIndex(), () -> false, consumer);
@@ -123,7 +126,8 @@ public final class OfflineBackup {
      *
      * @param stateMachines creates empty state machines, which are closed here or with the result
      * @param lastIndex last entry to apply; {@link Long#MAX_VALUE} for all
-     * @param lastMs applies no entry that the leader received later, in milliseconds since 1970; {@link Long#MAX_VALUE} for all
+     * @param lastMs time limit: entries that the leader received later are not applied; in milliseconds since 1970; {@link Long#MAX_VALUE}
+     *     for all
      * @throws IllegalArgumentException if the nodes no longer have the state at this index or time
      */
     public ReplayedState replay(

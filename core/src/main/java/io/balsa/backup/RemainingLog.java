@@ -13,13 +13,14 @@ import java.util.function.BooleanSupplier;
 import org.agrona.collections.MutableLong;
 
 /**
- * The most complete log that can be built from the snapshots and entries of several nodes. One node can fill a damaged part of another.
+ * The most complete log that can be built from the snapshots and entries of several nodes. Entries of one node can replace a damaged part
+ * in the log of another.
  *
- * <p>The log must agree with the newest snapshot, because that state was committed. If several logs agree with it, the rule of elections
+ * <p>The log must agree with the newest snapshot, because that state was committed. If several logs agree with it, Raft's election rule
  * decides: the higher term of the last entry wins, then the higher index. So if a majority of the voters is undamaged, the chosen log has
  * all acknowledged entries.
  *
- * <p>Threading: one owner; blocks for the disk.
+ * <p>Threading: one owner; does blocking disk I/O.
  */
 final class RemainingLog {
     private static final Comparator<EntryRun> BY_START = Comparator.comparingLong(EntryRun::firstIndex);
@@ -30,7 +31,7 @@ final class RemainingLog {
     private final List<SnapshotFile> snapshots;
     private final List<EntryRun> runs;
     private final NewestSnapshot newest;
-    /** The runs of the log, in order. Each is used up to the start of the next one. */
+    /** The runs of the log, in order. Each run is used until the next run starts. */
     private final List<EntryRun> chain = new ArrayList<>();
 
     /**
@@ -64,7 +65,7 @@ final class RemainingLog {
         return reached;
     }
 
-    /** Returns the index of the first entry; without entries, that of the next one. */
+    /** Returns the index of the first entry; if there are no entries, the index that the next entry would have. */
     long firstIndex() {
         return chain.isEmpty() ? newest.index() + 1 : chain.get(0).firstIndex();
     }
@@ -78,7 +79,7 @@ final class RemainingLog {
         return chain.isEmpty() ? newest.term() : chain.get(chain.size() - 1).lastTerm();
     }
 
-    /** Returns the snapshots, newest first. The log continues those from the index before {@link #firstIndex} on. */
+    /** Returns the snapshots, newest first. The log continues from any snapshot whose index is at least {@link #firstIndex} - 1. */
     List<SnapshotFile> snapshots() {
         return snapshots;
     }
@@ -98,8 +99,8 @@ final class RemainingLog {
     }
 
     /**
-     * Calls the consumer for each entry that can be read but not applied, because earlier entries are missing. Leaves out those that were
-     * certainly never committed: those of an older term than the last entry, and those that contradict the newest snapshot.
+     * Calls the consumer for each entry that can be read but not applied, because earlier entries are missing. Skips entries that were
+     * certainly never committed. These have an older term than the last entry, or contradict the newest snapshot.
      */
     void forEachUnreachable(final EntryConsumer consumer) {
         final MutableLong passed = new MutableLong(newest.index());

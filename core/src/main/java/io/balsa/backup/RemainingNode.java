@@ -22,14 +22,15 @@ import java.util.function.LongConsumer;
  * The usable content of a node's data directory: snapshots, and the log up to the first damage after them. {@link OfflineBackup} joins the
  * best parts of all nodes.
  *
- * <p>Nodes are sorted by the rule of elections: the higher term of the last entry wins, then the higher index. So if a majority of the
- * members has remained, the first node has all acknowledged entries. If it is a witness, it has only their indexes and terms.
+ * <p>Nodes are sorted by Raft's election rule: the higher term of the last entry wins, then the higher index. So if a majority of the
+ * members has survived, the first node has all acknowledged entries. If that node is a witness, it has only the indexes and terms of these
+ * entries.
  *
  * @param directory the data directory
  * @param identity the node that owns it
  * @param origin number that identifies the log, 0 if not known
  * @param snapshots the undamaged ones, newest first
- * @param firstIndex index of the first entry in the log; without usable entries, that of the next one
+ * @param firstIndex index of the first entry in the log; if there are no usable entries, the index that the next entry would have
  * @param lastIndex index of the last entry that snapshots and log contain, 0 if there is none
  * @param lastTerm term of that entry
  * @param highestIndex highest index that this node or another member has had, as far as the directory shows
@@ -56,7 +57,7 @@ public record RemainingNode(
     }
 
     /**
-     * Reads a data directory without changes.
+     * Reads a data directory without changing it.
      *
      * @param progress receives the number of bytes after each read
      * @throws StorageException if it is not the data directory of a node, or cannot be read
@@ -90,7 +91,7 @@ public record RemainingNode(
                 found.isOfWitness());
     }
 
-    /** Returns the nodes in the order of this class, or throws if their logs do not belong together. */
+    /** Returns the nodes, best first. Throws an exception if their logs do not belong together. */
     static List<RemainingNode> sorted(final List<RemainingNode> nodes) {
         final RemainingNode first = nodes.get(0);
         for (final RemainingNode node : nodes) {

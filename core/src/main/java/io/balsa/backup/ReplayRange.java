@@ -14,7 +14,7 @@ final class ReplayRange implements EntryConsumer {
     private final long lastMs;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TimeEntryDecoder time = new TimeEntryDecoder();
-    /** Whether the next entry is too late. */
+    /** Whether the next entry is after the time limit. */
     private boolean isEnded;
 
     /** @param lastMs the range ends before the first entry that sets the clock to a later time */

@@ -51,8 +51,8 @@ public final class ReplayedState implements AutoCloseable {
     }
 
     /**
-     * Returns the index of the entry with this time, 0 if it was not replayed. The leader has received the later commands of the state within one
-     * {@link io.balsa.statemachine.TimedStateMachine#timeStepMs}.
+     * Returns the index of the entry with this time, 0 if it was not replayed. The leader received any later commands in this state within
+     * one {@link io.balsa.statemachine.TimedStateMachine#timeStepMs}.
      */
     public long timeIndex() {
         return replay.timeIndex();

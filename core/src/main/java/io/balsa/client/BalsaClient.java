@@ -96,12 +96,12 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     /**
-     * Sends a command and waits until it is committed and applied. It is applied exactly once.
+     * Sends a command and waits until it is committed and applied. The command is applied exactly once.
      *
      * @return response of the state machine
      * @throws IndeterminateOutcomeException if the command may or may not have been applied. For example, no answer arrived within the
      *     request timeout, the thread was interrupted, or the session was lost
-     * @throws NoLeaderException if no leader was found in that time: the command was not applied
+     * @throws NoLeaderException if no leader was found within the request timeout: the command was not applied
      * @throws CommandTooLargeException if the command exceeds the cluster's limit
      * @throws LeaderDiskFullException if the leader has no room for the command: it was not applied
      * @throws ResponseLostException if the command was applied, but its response is no longer available
@@ -128,8 +128,8 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     /**
-     * Like {@link #query(byte[])}, with a choice of how fresh the answer must be. A client {@linkplain #of of a node} sends local queries to
-     * this node. Any other client sends them to a node of {@link ClientConfig.Builder#readFrom}, or to any member.
+     * Like {@link #query(byte[])}, but the caller chooses how fresh the answer must be. A client {@linkplain #of of a node} sends local
+     * queries to this node. Any other client sends them to a node of {@link ClientConfig.Builder#readFrom}, or to any member.
      *
      * @throws StateTooOldException if no node could answer with a state that is new enough for the mode
      */
@@ -141,9 +141,9 @@ public final class BalsaClient implements AutoCloseable {
     /**
      * Like {@link #command}, but does not wait for the answer. The future completes with the response or with one of the exceptions.
      *
-     * <p>The call still waits for a place if the queue is full. Code chained to the future runs on the client's thread and must not block.
-     * It may send more requests: on the client's thread, the call never waits. The same holds on the thread of a node in this process,
-     * which calls the state machine.
+     * <p>If the queue is full, the call still waits for room. Code chained to the future runs on the client's thread and must not block.
+     * That code may send more requests, because this method never waits on the client's thread. It also never waits on the thread of a node
+     * in this process, which calls the state machine.
      */
     public CompletableFuture<byte[]> commandAsync(final byte[] command) {
         return submit(new FutureRequest(null, command, deadlineNs()));
@@ -166,7 +166,7 @@ public final class BalsaClient implements AutoCloseable {
      * {@link ClientConfig.Builder#maxOutstanding maxOutstanding}, which is 4 KiB by default.
      *
      * @param buffer contains the command; borrowed for the call
-     * @param id chosen by the caller; the handler gets it instead of a sequence
+     * @param id chosen by the caller; the handler receives this id instead of a sequence number
      * @param handler receives the result. It is called once, on the client's thread, and must not block. It may offer more requests, which
      *     are always accepted while the client is open. For any status except {@link ResponseStatus#OK}, the buffer contains the reason as
      *     UTF-8
@@ -208,8 +208,8 @@ public final class BalsaClient implements AutoCloseable {
 
     /**
      * Closes the session and fails outstanding requests. Commands that were already sent fail with an
-     * {@link IndeterminateOutcomeException}. The method waits until this is done. If code chained to a future calls it, it does not wait:
-     * the client's thread closes the session in its next step.
+     * {@link IndeterminateOutcomeException}. The method waits until this is done. If code chained to a future calls this method, the method
+     * returns at once: the client's thread closes the session in its next step.
      */
     @Override
     public void close() {
@@ -227,7 +227,7 @@ public final class BalsaClient implements AutoCloseable {
         }
     }
 
-    /** Starts the client's thread. If the system cannot create one, closes the client's selector. */
+    /** Starts the client's thread. If the system cannot create a thread, closes the client's selector. */
     static void start(final Thread thread, final RequestPump pump) {
         try {
             thread.start();
@@ -287,8 +287,8 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     /**
-     * Returns whether the calling thread must not wait. The client's thread frees places in the queue, and the thread of a local node
-     * produces the answers.
+     * Returns whether the calling thread must not wait. Two threads must not: the client's thread, which makes room in the queue, and the
+     * thread of a local node, which produces the answers.
      */
     private boolean mustNotWait() {
         return Thread.currentThread() == thread || config.isOnNodeThread();

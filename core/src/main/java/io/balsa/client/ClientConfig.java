@@ -25,7 +25,10 @@ public final class ClientConfig {
     private final List<MemberAddress> members;
     private final List<MemberAddress> readers;
     private final LocalPort[] localPorts;
-    /** Whether the client has its own certificate, and not that of a local node. It may name a user, and only a TLS socket can prove this user. */
+    /**
+     * Whether the client has its own certificate, instead of the certificate of a local node. Its own certificate may name a user, and only
+     * a TLS connection can authenticate that user.
+     */
     private final boolean hasOwnCertificate;
 
     private final long clusterId;
@@ -91,7 +94,7 @@ public final class ClientConfig {
         return Settings.nanosOfMillis(name + "Ms", duration.toMillis());
     }
 
-    /** Returns a copy of credentials that are not too long. */
+    /** Checks the length of the credentials, and returns a copy. */
     static byte[] checkedCredentials(final byte[] credentials) {
         if (credentials.length > ClientFrame.MAX_CREDENTIALS_LENGTH) {
             throw new IllegalArgumentException("credentials too long: length=" + credentials.length + ", limit="
@@ -109,7 +112,10 @@ public final class ClientConfig {
         return readers;
     }
 
-    /** Returns the nodes for queries that need no leader: the chosen ones, or else those of this process, or else all. */
+    /**
+     * Returns the nodes for queries that need no leader: the nodes chosen for queries. If there are none, returns the nodes of this
+     * process, or else all members.
+     */
     List<MemberAddress> nearestNodes() {
         if (readers.isEmpty() && localPorts.length > 0) {
             return Arrays.stream(localPorts).map(LocalPort::address).toList();
@@ -183,7 +189,7 @@ public final class ClientConfig {
         return tls.mode() == TlsMode.OFF;
     }
 
-    /** Returns the proof that this client may administer the cluster; empty if there is none. */
+    /** Returns the credentials that allow this client to administer the cluster; empty if there are none. */
     byte[] credentials() {
         return credentials;
     }
@@ -195,7 +201,7 @@ public final class ClientConfig {
     }
 
     /**
-     * A node of this process. {@link Builder#node} and {@link BalsaClient#of} take it.
+     * A node of this process. Pass it to {@link Builder#node} or {@link BalsaClient#of}.
      *
      * <p>Threading: any thread.
      */
@@ -204,7 +210,7 @@ public final class ClientConfig {
         /** Returns the in-memory port of the node. */
         LocalPort localPort();
 
-        /** Returns how clients reach the other nodes. */
+        /** Returns the TLS settings for connections to the other nodes. */
         default TlsConfig tls() {
             return TlsConfig.OFF;
         }
@@ -233,8 +239,8 @@ public final class ClientConfig {
         /**
          * Adds nodes to connect to.
          *
-         * @param addresses client addresses of the nodes, {@code host:port,host:port}. One running node is enough, because it names the
-         *     leader
+         * @param addresses client addresses of the nodes, {@code host:port,host:port}. One running node is enough, because it tells the
+         *     client which node is the leader
          */
         public Builder members(final String addresses) {
             parse(addresses, members);
@@ -242,7 +248,7 @@ public final class ClientConfig {
         }
 
         /**
-         * Adds a node of this process and the members that it knows. Sets the cluster id, and the same TLS as the node has.
+         * Adds a node of this process and the members that it knows. Also copies the cluster id and the TLS settings from the node.
          *
          * <p>While this node is the leader, requests reach it through memory instead of the network. They pass the same checks and have the
          * same guarantees. While another node is the leader, requests go to the client port of that node.
@@ -262,8 +268,8 @@ public final class ClientConfig {
          * Adds nodes that answer queries. This takes load off the leader, or avoids the latency to a distant leader. By default, all queries
          * go to the leader.
          *
-         * <p>The answers are as fresh as the leader's: a follower first asks the leader how far it must have applied the log (dissertation,
-         * 6.4). If none of these nodes is available, queries go to the leader.
+         * <p>The answers are as fresh as the leader's: a follower first asks the leader for the commit index, and applies the log up to it
+         * (dissertation, 6.4). If none of these nodes is available, queries go to the leader.
          *
          * @param addresses client addresses of the nodes, {@code host:port,host:port}, in the order in which the client tries them
          */
@@ -321,8 +327,8 @@ public final class ClientConfig {
         }
 
         /**
-         * Sets how many bytes of unanswered commands, and of unanswered queries, the client keeps so that it can send them again. Further
-         * requests have to wait. Default: 4 MiB.
+         * Sets how many bytes of unanswered requests the client keeps, so that it can send them again. The limit applies separately to
+         * commands and to queries. When it is reached, further requests wait. Default: 4 MiB.
          */
         public Builder retainedBytes(final int bytes) {
             retainedBytes = bytes;
@@ -336,9 +342,9 @@ public final class ClientConfig {
         }
 
         /**
-         * Sets the proof that this client may administer the cluster. {@link ClusterChange} and {@link SnapshotRequest} send it, and the
-         * {@linkplain io.balsa.statemachine.StateMachine#checkAdministrator state machine} decides. The key-value store expects the token of
-         * a user. Default: empty, which is enough for a state machine without users.
+         * Sets the credentials that allow this client to administer the cluster. {@link ClusterChange} and {@link SnapshotRequest} send
+         * them, and the {@linkplain io.balsa.statemachine.StateMachine#checkAdministrator state machine} checks them. The key-value store
+         * expects the token of a user. Default: empty, which is enough for a state machine without users.
          *
          * @param bytes the credentials, at most 1024
          */

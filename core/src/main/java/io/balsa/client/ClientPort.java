@@ -50,11 +50,11 @@ public interface ClientPort extends AutoCloseable {
     }
 
     /**
-     * Replaces the addresses of the leader and the members that the port reports to clients. By default, a port keeps those of its
-     * settings.
+     * Updates the addresses that the port reports to clients, for the leader and the other members. By default, a port keeps the addresses
+     * from its settings.
      *
-     * @param addresses client addresses as {@code host:port}, by node id; they include that of this node. The text is empty for a member
-     *     whose address is not known
+     * @param addresses client addresses as {@code host:port}, by node id; this node is included. The text is empty for a member whose
+     *     address is not known
      * @param isMember returns whether a node is in the current membership; borrowed for the call
      */
     default void setMembers(final Map<Integer, String> addresses, final IntPredicate isMember) {
@@ -64,7 +64,7 @@ public interface ClientPort extends AutoCloseable {
     /** Returns the counters of the port. */
     GatewayCounters counters();
 
-    /** Sends the answers on the egress ring as far as possible, then disconnects the clients. */
+    /** Sends as many answers from the egress ring as possible, then disconnects the clients. */
     @Override
     void close();
 }

@@ -27,8 +27,8 @@ public final class ClusterChange {
      * @param nodeId the node that becomes leader, is added or is removed; ids start at 1
      * @return the members after the change, such as {@code voters=(1 2 3) learners=(4)}
      * @throws NoLeaderException if no leader accepted the request within the request timeout: nothing changed
-     * @throws IndeterminateOutcomeException if the change may or may not take effect, for example if an answer was lost and the repetition
-     *     is rejected
+     * @throws IndeterminateOutcomeException if the change may or may not take effect, for example if an answer was lost and the retry is
+     *     rejected
      * @throws ConnectionRefusedException if a node rejects this client, for example because it belongs to another cluster
      * @throws ClientException if the leader rejected the change; the message has the reason. The voters are unchanged, but a rejected
      *     new voter may stay a learner
@@ -41,8 +41,8 @@ public final class ClusterChange {
     }
 
     /**
-     * Adds a learner for a node that does not run yet. Start the node with the returned settings, its own data directory, and its address in
-     * {@code advertise}. Keep the settings for later starts. No other node needs new settings or a restart.
+     * Adds a new node as a learner, before that node is started. Start the node with the returned settings, its own data directory, and its
+     * address in {@code advertise}. Keep the settings for later starts. No other node needs new settings or a restart.
      *
      * <p>If the leader changes or the connection breaks, the request may add a second learner, which no node uses. Remove it.
      *
@@ -65,8 +65,8 @@ public final class ClusterChange {
 
     /**
      * Turns the two-zone rule on or off. With this rule, a commit needs voters in two zones. To turn it on, all members must run and have
-     * the setting {@code zone}. To turn it off, a majority must run; a zone may be unreachable. As soon as you request to turn it off,
-     * writes may be stored in only one zone, even if the request fails.
+     * the setting {@code zone}. To turn it off, a majority must run; a zone may be unreachable. After a request to turn it off, writes may
+     * be stored in only one zone. This is true even if the request fails.
      *
      * @return the members after the change, such as {@code voters=(1 2 3) two_zones}
      * @throws ClientException as for {@link #send}

@@ -1,7 +1,8 @@
 package io.balsa.client;
 
 /**
- * The cluster that a client belongs to: the configured one, or else the cluster of the first node that served the client.
+ * The cluster that a client belongs to: the configured cluster. If none is configured, it is the cluster of the first node that served the
+ * client.
  *
  * <p>Without this check, a client without a cluster id could connect to a different cluster that now uses the same addresses.
  *

@@ -20,7 +20,7 @@ final class CommandRequests {
     private static final long NO_SESSION = 0;
     /** Time between two requests for a session if the disk of the leader is full. */
     private static final long ASK_AGAIN_NS = 100_000_000L;
-    /** Time until a request for a session is repeated. Within this time, a leader notices if it cannot commit. */
+    /** Time until a request for a session is repeated. It is long enough for a leader to notice that it cannot commit. */
     private static final long REPEAT_NS = 10_000_000_000L;
 
     private static final UnsafeBuffer NOTHING = new UnsafeBuffer(new byte[0]);
@@ -35,7 +35,7 @@ final class CommandRequests {
 
     private long sessionId = NO_SESSION;
     private long sessionCount;
-    /** Origin of the log that contains the session, 0 if no leader has named it yet. */
+    /** Origin of the log that contains the session, 0 if no leader has reported it yet. */
     private long sessionOrigin;
 
     private int window;
@@ -66,7 +66,10 @@ final class CommandRequests {
         return requests.size();
     }
 
-    /** Returns whether commands are accepted: there is a leader and a session, and every command of earlier sessions was reported. */
+    /**
+     * Returns whether commands are accepted: there is a leader and a session, and the results of all commands of earlier sessions were
+     * reported.
+     */
     boolean isConnected() {
         return sessionId != NO_SESSION && leader.isUp() && requests.oldest() > sessionBase;
     }
@@ -82,8 +85,8 @@ final class CommandRequests {
     }
 
     /**
-     * Returns the number of sessions so far. It distinguishes sessions better than their ids: a cluster that started again without its data can
-     * give the same id to the next session.
+     * Returns the number of sessions so far. This number identifies a session more reliably than its id: a cluster that restarted without
+     * its data can use the same id again.
      */
     long sessionCount() {
         return sessionCount;
@@ -125,8 +128,8 @@ final class CommandRequests {
     }
 
     /**
-     * Ends the commands of a lost session, commands that are too large for a new leader, and commands past their deadline. Requests a session
-     * if there is none. Call this after reading the answers of the leader: the user may not have polled for a long time, and a session may
+     * Fails a command if its session is lost, if it is too large for a new leader, or if its deadline has passed. Requests a session if
+     * there is none. Call this after reading the answers of the leader: the user may not have polled for a long time, and a session may
      * have arrived meanwhile.
      */
     void poll(final long currentNs) {
@@ -141,14 +144,15 @@ final class CommandRequests {
         }
         if (sessionId == NO_SESSION && leader.isUp() && nowNs - askAtNs >= 0) {
             // A leader that cannot commit never answers the first request, but rejects later ones. A repeated request
-            // has the same id, so the first answer to any of them counts.
+            // has the same id, so
+            // the client accepts the first answer to any of them.
             openCorrelationId -= isSessionAsked ? 0 : 1;
             isSessionAsked |= encoder.sessionOpen(leader.sendBuffer(), openCorrelationId);
             askAtNs = nowNs + (isSessionAsked ? REPEAT_NS : ASK_AGAIN_NS);
         }
     }
 
-    /** Copies commands to the send buffer of the leader's connection as far as there is room. */
+    /** Copies commands to the send buffer of the leader's connection until the buffer is full. */
     void pump(final long currentNs) {
         nowNs = currentNs;
         if (unsentBytes() > 0) {
@@ -273,8 +277,8 @@ final class CommandRequests {
     }
 
     /**
-     * The cluster has evicted the session. The commands that this connection sent after the rejected one found no session either, so they
-     * had no effect. Copies sent on earlier connections may have been applied.
+     * The cluster has evicted the session. The leader has rejected one command for this reason. Later commands on this connection also had
+     * no session, so they had no effect. Copies sent on earlier connections may have been applied.
      */
     private void onSessionLost(final long sequence) {
         sessionId = NO_SESSION;
@@ -294,8 +298,8 @@ final class CommandRequests {
     }
 
     /**
-     * Ends the commands that exceed the leader's limit. The leader would close the connection when it receives one of them, and later commands would
-     * never be sent.
+     * Fails the commands that exceed the leader's limit. The leader would close the connection when it receives one of them, and later
+     * commands would never be sent.
      */
     private void giveUpLarge() {
         final int longest = CommandFrame.HEAD_LENGTH + leader.maxCommandBytes();
@@ -308,7 +312,7 @@ final class CommandRequests {
     }
 
     /**
-     * Ends a command that the client does not send again. The status says "not applied" only if that is certain: a node that received the
+     * Fails a command that the client does not send again. The status says "not applied" only if that is certain: a node that received the
      * command earlier may have applied it.
      */
     private void giveUp(final long sequence, final ResponseStatus hadNoEffect) {

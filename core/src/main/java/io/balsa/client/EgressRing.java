@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>The current leader is not a record on the ring but a separate field. It must reach the gateway even if the ring is full, and only the
- * newest value counts. The gateway handles a change of the leader before the records on the ring, so that clients learn at once that a
+ * newest value matters. The gateway handles a change of the leader before the records on the ring, so that clients learn at once that a
  * leader is lost.
  *
  * <p>Threading: any number of threads offer; one thread calls {@link #leaderChanged}; one thread polls, and it must continue to poll while
@@ -134,7 +134,7 @@ public final class EgressRing {
     }
 
     /**
-     * Adds the answer to a query, to a session close or to a rejected request for a session.
+     * Adds the answer to a query or to a request to close a session, or the rejection of a request to open one.
      *
      * @param status code of a {@link ResponseStatus}
      * @param buffer holds the response; empty for a rejection
@@ -151,7 +151,7 @@ public final class EgressRing {
     }
 
     /**
-     * Adds an answer that consists of a text for people, such as the reason of a rejection. A text that does not fit is cut.
+     * Adds an answer that consists of readable text, such as the reason for a rejection. Text that does not fit is truncated.
      *
      * @return false if the ring is full
      */
@@ -163,7 +163,7 @@ public final class EgressRing {
     }
 
     /**
-     * Sets the current leader; repeated calls with the same values cost nothing.
+     * Sets the current leader; repeated calls with the same values have no effect.
      *
      * @param leaderId id of the leader, 0 if unknown
      * @param self whether this node is the leader

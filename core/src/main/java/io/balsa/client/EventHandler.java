@@ -6,12 +6,13 @@ import org.agrona.DirectBuffer;
  * Receives the events that the state machine sends to this client, in order and each one at most once. The client continues to receive them
  * after a new connection or a change of leader.
  *
- * <p>Threading: {@link PipelinedClient} calls the handler in {@code poll}, {@link BalsaClient} on a thread of its own. The client receives no
- * replies until the method has returned. An exception ends a {@link BalsaClient}. Ownership: buffers are borrowed until the method returns.
+ * <p>Threading: {@link PipelinedClient} calls the handler in {@code poll}, {@link BalsaClient} on a thread of its own. The client receives
+ * no replies until the method has returned. If the handler throws an exception, a {@link BalsaClient} stops. Ownership: buffers are
+ * borrowed until the method returns.
  */
 public interface EventHandler {
     /**
-     * An event of the current session.
+     * Receives an event of the current session.
      *
      * @param number number of the event in the session, from 1
      */
@@ -27,8 +28,8 @@ public interface EventHandler {
     void onEventsMissed(long firstNumber, long lastNumber);
 
     /**
-     * The cluster has ended the session, because there were too many. Events of this session may be lost. The next command opens a new
-     * session, whose events are numbered from 1 again. Until then, the client receives no events.
+     * The cluster has ended the session, because too many sessions were open. Events of this session may be lost. The next command opens a
+     * new session, whose events are numbered from 1 again. Until then, the client receives no events.
      */
     void onSessionLost();
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner.
  */
 final class EventRequests {
-    /** Commands use the positive numbers, and requests for a session the negative ones from -1 on. */
+    /** The positive numbers are already used, and requests for a session count down from -1. */
     private static final long FIRST_CORRELATION_ID = Long.MIN_VALUE;
 
     private static final long NO_SESSION = 0;
@@ -92,7 +92,7 @@ final class EventRequests {
         if (status == ResponseStatus.OK) {
             deliver(handler, buffer, offset + header.blockLength(), offset + length);
         } else if (status == ResponseStatus.SESSION_UNKNOWN) {
-            // The next command opens a new session. If the client did so now, idle clients could evict each other
+            // The next command opens a new session. If the client opened one now, idle clients could evict each other
             // forever.
             hasEnded = true;
             handler.onSessionLost();

@@ -37,7 +37,7 @@ public final class GatewayCounters {
         return refused.get();
     }
 
-    /** Returns the number of frames that were damaged, truncated, too large or made no sense. Each one closed its connection. */
+    /** Returns the number of frames that were damaged, truncated, too large or invalid. Each one closed its connection. */
     public long badFrames() {
         return badFrames.get();
     }

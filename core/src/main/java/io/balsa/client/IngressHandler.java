@@ -16,18 +16,21 @@ public interface IngressHandler {
      */
     boolean onCommand(long connectionId, long sessionId, long sequence, DirectBuffer buffer, int offset, int length);
 
-    /** A request for a new session; {@code buffer} holds a complete {@code SessionOpenEntry}, which is the payload of the log entry. */
+    /**
+     * Receives a request for a new session; {@code buffer} holds a complete {@code SessionOpenEntry}, which is the payload of the log
+     * entry.
+     */
     boolean onSessionOpen(long connectionId, long correlationId, DirectBuffer buffer, int offset, int length);
 
-    /** A request to close a session; {@code buffer} holds a complete {@code SessionCloseEntry}. */
+    /** Receives a request to close a session; {@code buffer} holds a complete {@code SessionCloseEntry}. */
     boolean onSessionClose(long connectionId, long correlationId, DirectBuffer buffer, int offset, int length);
 
     /** Receives a linearizable query. */
     boolean onQuery(long connectionId, long correlationId, DirectBuffer buffer, int offset, int length);
 
     /**
-     * A query that may be answered without messages to other nodes. By default, it is handled like a linearizable query, which is always
-     * fresh enough.
+     * Receives a query that may be answered without messages to other nodes. By default, it is handled like a linearizable query, which is
+     * always fresh enough.
      *
      * @param maxAgeNs maximum age of the state in nanoseconds; negative for a linearizable query that accepts the lease of the leader
      */
@@ -41,21 +44,20 @@ public interface IngressHandler {
         return onQuery(connectionId, correlationId, buffer, offset, length);
     }
 
-    /** A request for a snapshot that contains everything acknowledged so far. */
+    /** Receives a request for a snapshot that contains everything acknowledged so far. */
     boolean onTakeSnapshot(long connectionId, long correlationId);
 
-    /** Like {@link #onTakeSnapshot(long, long)}, with the proof that the client may request this. By default, every client may. */
+    /** Like {@link #onTakeSnapshot(long, long)}, with the client's credentials. By default, they are not checked. */
     default boolean onTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
         return onTakeSnapshot(connectionId, correlationId);
     }
 
     /**
-     * A request for a piece of a snapshot file. A handler without snapshots may ignore it, as the default does: the client gives up after
-     * its timeout.
+     * Receives a request for a piece of a snapshot file. By default, the request is ignored, and the client gives up after its timeout.
      *
      * @param index index of the last entry in the snapshot
      * @param offset offset in the file, in bytes
-     * @param credentials the proof that the client may request this
+     * @param credentials the credentials that the client sent
      */
     default boolean onReadSnapshot(
             final long connectionId,
@@ -67,7 +69,7 @@ public interface IngressHandler {
     }
 
     /**
-     * A request for the events of a session. A handler without events may ignore it, as the default does: the client waits.
+     * Receives a request for the events of a session. By default, the request is ignored, and the client keeps waiting.
      *
      * @param buffer contains the id of the session and the number of the last event that the client has, as two little-endian longs
      */
@@ -77,13 +79,13 @@ public interface IngressHandler {
     }
 
     /**
-     * A request to change the members or the leader.
+     * Receives a request to change the members or the leader.
      *
-     * @param operation code of a {@link io.balsa.codec.sbe.client.ClusterOperation}, or one that only a newer release knows
+     * @param operation code of a {@link io.balsa.codec.sbe.client.ClusterOperation}, or an unknown code from a newer release
      */
     boolean onChangeCluster(long connectionId, long correlationId, int operation, int nodeId);
 
-    /** Like {@link #onChangeCluster(long, long, int, int)}, with the proof that the client may request this. By default, every client may. */
+    /** Like {@link #onChangeCluster(long, long, int, int)}, with the client's credentials. By default, they are not checked. */
     default boolean onChangeCluster(
             final long connectionId,
             final long correlationId,

@@ -155,7 +155,7 @@ public final class IngressRing {
     /**
      * Adds a request for a snapshot.
      *
-     * @param credentials the proof that the client may request this
+     * @param credentials the credentials that the client sent
      * @return false if the ring is full
      */
     public boolean offerTakeSnapshot(final long connectionId, final long correlationId, final byte[] credentials) {
@@ -165,7 +165,7 @@ public final class IngressRing {
     /**
      * Adds a request for a piece of a snapshot file.
      *
-     * @param credentials the proof that the client may request this
+     * @param credentials the credentials that the client sent
      * @return false if the ring is full
      */
     public boolean offerReadSnapshot(
@@ -201,7 +201,7 @@ public final class IngressRing {
     /**
      * Adds a request to change the members or the leader.
      *
-     * @param credentials the proof that the client may request this
+     * @param credentials the credentials that the client sent
      * @return false if the ring is full
      */
     public boolean offerChangeCluster(
@@ -236,8 +236,9 @@ public final class IngressRing {
         reader.taken = 0;
         ring.controlledRead(reader, limit);
         if (Rings.isAtBeginning(ring)) {
-            // A read stops at the end of the ring's memory. Read again from the beginning: if this method returned 0,
-            // the thread would sleep, and no later event would wake it for a request that is already there.
+            // A read stops at the end of the ring's memory. Read again from the beginning. Otherwise this method would
+            // return 0 although a
+            // request is waiting, and the thread would sleep.
             ring.controlledRead(reader, limit - reader.taken);
         }
         return reader.taken;

@@ -1,8 +1,8 @@
 package io.balsa.client;
 
 /**
- * The command was not applied because there is no space. The cause is a full disk on the leader or on a majority of the nodes, or the
- * memory limit of the leader's state machine. Repeat the command once there is room. The cluster still answers queries. A leader also
+ * The command was not applied because there is no space. The disk is full on the leader or on a majority of the nodes, or the leader's
+ * state machine has reached its memory limit. Repeat the command once there is room. The cluster still answers queries. A leader also
  * rejects commands this way if commits need two zones, but only one zone stores entries.
  */
 public final class LeaderDiskFullException extends ClientException {

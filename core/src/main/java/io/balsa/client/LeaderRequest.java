@@ -29,7 +29,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
          * Reads the body of an answer.
          *
          * @param leader connection to the leader that answered
-         * @return null if the answer makes no sense
+         * @return null if the answer is invalid
          */
         @Nullable
         T decode(MemberConnection leader, DirectBuffer buffer, int offset, int length);
@@ -144,8 +144,8 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
     }
 
     /**
-     * Returns the exception for a rejection. Earlier copies of a rejected request may still take effect. The leader may even commit one of
-     * them afterwards.
+     * Returns the exception for a rejection. If the request was sent before, that earlier attempt may still take effect, even after this
+     * rejection.
      */
     private ClientException refusal(final String reason) {
         if (inDoubt == 0) {

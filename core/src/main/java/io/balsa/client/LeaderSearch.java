@@ -7,13 +7,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which node the client tries next: the leader named by other nodes, or else the members in turn.
+ * Decides which node the client tries next: the node that others report as the leader. Without such a hint, it tries each member in turn.
  *
- * <p>The members are those in the settings of the client, and those that its last leader has named. So the client still finds the cluster
- * after all the nodes in its settings were replaced.
+ * <p>The client knows the members from its settings and from the last leader that it reached. So the client still finds the cluster after
+ * all the nodes in its settings were replaced.
  *
- * <p>If a leader has just failed, other nodes often still name it. The client ignores such hints. It also does not follow nodes that name
- * each other in a circle.
+ * <p>If a leader has just failed, other nodes often still report it as the leader. The client ignores such hints. It also ignores hints
+ * that form a cycle.
  *
  * <p>Threading: one owner.
  */
@@ -46,7 +46,7 @@ final class LeaderSearch {
         this.members = members;
     }
 
-    /** Records the members that a leader has named, and its own address. */
+    /** Records the address of a leader, and the members that it has reported. */
     void onMembers(final MemberAddress leader, final Collection<MemberAddress> others) {
         members = Stream.of(configured, others, List.of(leader))
                 .flatMap(Collection::stream)

@@ -28,7 +28,7 @@ final class MemberList {
         return hasList ? welcome.memberAddresses() : "";
     }
 
-    /** Returns the ids in a text that have no address. */
+    /** Parses the list, and returns the ids of the members without an address. */
     static List<Integer> withoutAddress(final String text) {
         return Stream.of(text.split(",", -1))
                 .filter(member -> member.matches("\\d{1,9}="))
@@ -36,7 +36,7 @@ final class MemberList {
                 .toList();
     }
 
-    /** Returns the client addresses in a text by node id, and skips invalid ones. */
+    /** Parses the list, and returns the client addresses by node id. Skips invalid addresses. */
     static SortedMap<Integer, MemberAddress> of(final String text) {
         final SortedMap<Integer, MemberAddress> members = new TreeMap<>();
         for (final String member : text.split(",", -1)) {

@@ -23,7 +23,7 @@ final class MessageReader {
          *
          * @param offset offset of the block
          * @param length length of the block and the bytes after it
-         * @return false if the message makes no sense
+         * @return false if the message is invalid
          */
         boolean onMessage(MessageHeaderDecoder header, DirectBuffer buffer, int offset, int length) throws IOException;
     }
@@ -46,7 +46,7 @@ final class MessageReader {
     /**
      * Passes all complete messages to the handler.
      *
-     * @throws IOException if the bytes are damaged, or a message makes no sense
+     * @throws IOException if the bytes are damaged, or a message is invalid
      */
     void read() throws IOException {
         // Earlier frames may be left if the user's code threw an exception.

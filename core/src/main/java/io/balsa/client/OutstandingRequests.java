@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  *   position    head                                         tail          frames in a ring of bytes, none wraps
  * </pre>
  *
- * <p>Answers may arrive in any order. Memory is freed from the oldest request on. A request is "in doubt" if a node may have executed it, or
- * may still do so. The copy sent on the current connection is tracked separately from earlier copies, because a rejection is only about the
- * current one.
+ * <p>Answers may arrive in any order. Memory is freed in order, starting with the oldest request. A request is "in doubt" if a node may
+ * have executed it, or may still do so. The copy sent on the current connection is tracked separately from earlier copies, because a
+ * rejection applies only to the current copy.
  *
- * <p>Threading: one owner. Ownership: the memory is its own.
+ * <p>Threading: one owner. Ownership: this object owns its memory.
  */
 final class OutstandingRequests {
-    /** No room for another request. */
+    /** Result of {@link #claim} if there is no room for another request. */
     static final int FULL = -1;
 
     private final UnsafeBuffer buffer;
@@ -138,7 +138,7 @@ final class OutstandingRequests {
      * grows as soon as it is empty.
      *
      * @throws OutOfMemoryError if the memory cannot grow; nothing has changed
-     * @param window maximum number of requests from the oldest unanswered one on, including the new one
+     * @param window maximum number of requests from the oldest unanswered one to the new one, inclusive
      * @return the offset for the frame, or {@link #FULL}
      */
     int claim(final int frameLength, final int window) {
@@ -185,7 +185,7 @@ final class OutstandingRequests {
     }
 
     /**
-     * Copies the requests that are to be sent, oldest first, as far as there is room.
+     * Copies the requests that are to be sent, oldest first, until the send buffer is full.
      *
      * @return number of requests copied
      */
@@ -212,7 +212,7 @@ final class OutstandingRequests {
         return count;
     }
 
-    /** Sends an unanswered request on another connection than before. Returns false if there is no room. */
+    /** Sends an unanswered request on a different connection. Returns false if there is no room. */
     boolean move(final long sequence, final SendBuffer out) {
         final int slot = slot(sequence);
         final boolean isSent = out.append(buffer, offset(slot), lengths[slot]);
@@ -263,7 +263,7 @@ final class OutstandingRequests {
         return inDoubtHere[slot(sequence)] || inDoubtBefore[slot(sequence)];
     }
 
-    /** The copy sent on the current connection has no effect. */
+    /** Records that the node rejected the copy sent on the current connection. */
     void onRefused(final long sequence) {
         inDoubtHere[slot(sequence)] = false;
     }

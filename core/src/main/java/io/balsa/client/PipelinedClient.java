@@ -26,8 +26,8 @@ import org.agrona.concurrent.SystemNanoClock;
  * exactly once (Raft dissertation, section 6.3). Unanswered queries are simply repeated. Commands that are outstanding at the same time are
  * applied in the order of their sequences.
  *
- * <p>Each request has a deadline. If the deadline passes or the cluster has evicted the session, the status tells the handler what is
- * certain: not applied, or {@link ResponseStatus#OUTCOME_UNKNOWN}.
+ * <p>Each request has a deadline. If the deadline passes or the cluster has evicted the session, the handler gets a status that means "not
+ * applied" if that is certain. Otherwise it gets {@link ResponseStatus#OUTCOME_UNKNOWN}.
  *
  * <p>Threading: one thread, except {@link #wakeup}. Ownership: offered buffers are borrowed for the call and copied.
  */
@@ -134,8 +134,8 @@ public final class PipelinedClient implements AutoCloseable {
     }
 
     /**
-     * Like {@link #offerQuery(DirectBuffer, int, int)}, with a choice of how fresh the answer must be. A local query goes to a node of
-     * {@link ClientConfig.Builder#readFrom}, or else to the node of this process or any other one.
+     * Like {@link #offerQuery(DirectBuffer, int, int)}, but the caller chooses how fresh the answer must be. A local query goes to a node
+     * of {@link ClientConfig.Builder#readFrom}. If none is set, it goes to the node of this process, or else to any member.
      *
      * @return same as {@link #offerQuery(DirectBuffer, int, int)}; the sequences of local queries start at 2^62
      */
@@ -194,8 +194,8 @@ public final class PipelinedClient implements AutoCloseable {
     }
 
     /**
-     * Returns why the nodes of {@link ClientConfig.Builder#readFrom} could not answer when queries last went to the leader instead. Empty
-     * if that never happened.
+     * Returns the most recent reason why queries went to the leader instead of the nodes of {@link ClientConfig.Builder#readFrom}. Empty if
+     * that never happened.
      */
     public String readProblem() {
         return queries.problem();

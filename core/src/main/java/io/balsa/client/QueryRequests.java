@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the unanswered queries and decides which node they go to. By default they go to the leader, on the same connection as the commands.
- * If {@link ClientConfig#readers} names nodes, they go to one of those on a separate connection, or to the leader if none of those answers.
+ * If {@link ClientConfig#readers} names nodes, queries go to one of these "chosen nodes" on a separate connection. If no chosen node
+ * answers, they go to the leader.
  *
- * <p>If a connection is lost, its unanswered queries go to the node that is used at that moment. If a chosen node is slow, the client sends
- * its queries to the leader as well, and the first answer counts.
+ * <p>If a connection is lost, its unanswered queries are sent again, to the node that now serves queries. If a chosen node is slow, the
+ * client sends its queries to the leader as well, and uses the first answer.
  *
  * <p>Threading: one owner. Ownership: offered buffers are borrowed and copied.
  */
@@ -39,7 +40,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     private long nowNs;
     /** Number of queries that the chosen node has not answered yet. */
     private int owed;
-    /** Start of the period in which the chosen node has answered none of them. */
+    /** Time since which the chosen node has had queries, but has not answered any. */
     private long owedSinceNs;
 
     /** Whether queries now go to a different node than before, which may have smaller limits or an older release. */
@@ -59,7 +60,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Creates the part of a client for some of its queries.
+     * Creates the handler for one kind of queries: local ones, or all others.
      *
      * @param readers nodes that answer them, tried in this order; empty for the leader
      * @param firstSequence sequence of the first query
@@ -85,7 +86,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         return requests.size();
     }
 
-    /** Returns why queries last went to the leader although other nodes are chosen for them. Empty if that never happened. */
+    /** Returns the most recent reason why queries went to the leader instead of a chosen node. Empty if that never happened. */
     String problem() {
         return problem;
     }
@@ -141,7 +142,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         }
     }
 
-    /** Sends the waiting queries as far as possible. On the leader's connection, also sends everything else that waits there. */
+    /** Sends as many waiting queries as possible. On the leader's connection, also sends everything else that waits there. */
     void flush(final long currentNs) {
         nowNs = currentNs;
         final MemberConnection way = way();
@@ -249,8 +250,9 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Ends the queries that exceed the node's limit. The node would close the connection when it receives one of them, and later queries
-     * would never be sent. A node of an older release also closes the connection at an unknown query, so such queries are converted.
+     * Fails the queries that exceed the node's limit. The node would close the connection when it receives one of them, and later queries
+     * would never be sent. A node of an older release also closes the connection when it receives an unknown kind of query, so such queries
+     * are converted.
      */
     private void adaptToNode() {
         final MemberConnection way = way();
@@ -270,7 +272,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Prepares a query for this node, because it was written for another one, with other limits or another release.
+     * Adapts a query to this node. The query was encoded for another node, which may have other limits or run another release.
      *
      * @return why the query cannot be sent to this node, or null if it can
      */

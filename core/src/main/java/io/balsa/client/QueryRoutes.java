@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends each query to a node that can answer it in its {@link ReadMode}. Most modes need the leader, or nodes that reach it.
  *
- * <p>Local queries go to the nearest node and need no leader, so they must never wait for the others. They have their own connection,
- * memory and sequence numbers. The first local query creates these.
+ * <p>Local queries go to the nearest node and need no leader, so they must never wait for other queries. They have their own connection,
+ * memory and sequence numbers. These are created with the first local query.
  *
  * <p>Threading: one owner.
  */
@@ -71,7 +71,7 @@ final class QueryRoutes implements AutoCloseable {
         return Math.max(current.unsentBytes(), local == null ? 0 : local.unsentBytes());
     }
 
-    /** Returns why queries last went to the leader although other nodes are chosen for them. Empty if that never happened. */
+    /** Returns the most recent reason why queries went to the leader instead of a chosen node. Empty if that never happened. */
     String problem() {
         return current.problem();
     }

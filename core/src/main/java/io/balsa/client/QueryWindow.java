@@ -6,14 +6,15 @@ package io.balsa.client;
  * <p>A node disconnects a client that has too many unread answers, and it can answer faster than a client reads. If the client then sent
  * all its queries again, the node would disconnect it again, and most answers would be lost each time.
  *
- * <p>A long answer shrinks the window at once. Each shorter one widens it by one query, which doubles it in a round trip.
+ * <p>A long answer shrinks the window at once. Each shorter answer widens the window by one query, so the window doubles in each round
+ * trip.
  *
  * <p>Threading: one owner.
  */
 final class QueryWindow {
     /**
      * Limit for the bytes of all expected answers: a quarter of the node's buffer space for one client. With long answers, the node can
-     * fill each buffer only by half.
+     * fill only half of each buffer.
      */
     private static final int ANSWER_BYTES = 4 << 20;
 

@@ -14,14 +14,14 @@ import java.time.Duration;
  *   <tr><td>{@link #LEASE}</td><td>the same</td><td>none on the leader while its lease is valid</td>
  *       <td>a majority of the members, and their clocks</td></tr>
  *   <tr><td>{@link #localWithin}</td><td>every command answered up to a given time ago</td><td>a round of messages from time to time</td>
- *       <td>a majority of the members, or one that ran until a moment ago</td></tr>
+ *       <td>a majority of the members, now or a moment ago</td></tr>
  *   <tr><td>{@link #LOCAL}</td><td>what the node has applied</td><td>none</td><td>the node</td></tr>
  * </table>
  *
  * <p>Threading: immutable.
  */
 public final class ReadMode {
-    /** The maximum age of the state in the protocol: the answer may have any age. */
+    /** Value for the maximum age in the protocol that means "no limit". */
     public static final long ANY_AGE = Long.MAX_VALUE;
 
     /** Linearizable, and independent of all clocks. This is the default. */
@@ -39,8 +39,8 @@ public final class ReadMode {
     public static final ReadMode LEASE = new ReadMode(-1);
 
     /**
-     * The node answers at once with what it has applied, even if there is no leader. The answer may have any age: after a restart, it may
-     * even be older than an answer before the restart.
+     * The node answers at once with what it has applied, even if there is no leader. There is no limit for the age of the answer. After a
+     * restart, the node may even return an older state than before.
      */
     public static final ReadMode LOCAL = new ReadMode(ANY_AGE);
 
@@ -52,8 +52,8 @@ public final class ReadMode {
 
     /**
      * Like {@link #LOCAL}, but with a limit. The state is at most {@code maxAge} old when the node executes the query: it contains every
-     * command that was answered before that. If the node is not sure of this, it asks the leader first. If that is not possible, the client
-     * sends the query to the leader itself. Without a leader, the result is {@link ResponseStatus#TOO_OLD}.
+     * command that was answered more than {@code maxAge} earlier. If the node is not sure of this, it asks the leader first. If that is not
+     * possible, the client sends the query directly to the leader. Without a leader, the result is {@link ResponseStatus#TOO_OLD}.
      *
      * @param maxAge maximum age, from 1 ms to 1 day, rounded down to milliseconds; create the object once and reuse it
      * @throws IllegalArgumentException if it is out of range

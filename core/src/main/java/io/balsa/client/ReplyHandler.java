@@ -4,7 +4,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * Receives the result of each request of a {@link PipelinedClient}. It gets exactly one result for each sequence that an {@code offer}
- * returned, unless the client is closed before. {@link BalsaClient#offerCommand} also accepts a handler; its Javadoc describes the
+ * returned, unless the client is closed first. {@link BalsaClient#offerCommand} also accepts a handler; its Javadoc describes the
  * differences.
  *
  * <p>Threading: called by {@link PipelinedClient#poll()} on the thread that polls. The handler may offer requests and close the client, but
@@ -29,7 +29,7 @@ public interface ReplyHandler {
      * @param sequence the value that {@link PipelinedClient#offerQuery} returned; queries and commands are numbered separately
      * @param status {@link ResponseStatus#OK}: the buffer holds the response. {@link ResponseStatus#QUERY_FAILED} and
      *     {@link ResponseStatus#TOO_LARGE}: the buffer holds the reason as UTF-8. Any other status: no response
-     * @param length length in bytes of what the buffer holds
+     * @param length number of bytes in the buffer
      */
     void onQueryReply(long sequence, ResponseStatus status, DirectBuffer buffer, int offset, int length);
 }

@@ -13,7 +13,7 @@ abstract class Request {
     @Nullable
     Request next;
 
-    /** Returns how to read, or null if the request is a command. */
+    /** Returns the read mode, or null if the request is a command. */
     abstract @Nullable ReadMode mode();
 
     boolean isQuery() {

@@ -42,7 +42,7 @@ final class RequestPump implements Runnable, ReplyHandler {
      * Commands to send again because their session was lost before they had an effect. They are sent before new ones, to keep the order.
      */
     private final Deque<Request> again = new ArrayDeque<>();
-    /** Commands of the most recently lost session. They were offered before the rest of {@link #again}, so they are sent first. */
+    /** Commands of the most recently lost session. They were offered before the commands in {@link #again}, so they are sent first. */
     private final Deque<Request> returned = new ArrayDeque<>();
 
     private final UnsafeBuffer bytes;
@@ -80,9 +80,7 @@ final class RequestPump implements Runnable, ReplyHandler {
         return connected;
     }
 
-    /**
-     * Queues a request. If the queue is full, waits for a place, but not beyond the request's deadline. Returns false if there was none.
-     */
+    /** Queues a request. If the queue is full, waits for room until the request's deadline. Returns false if the deadline passes. */
     boolean submit(final Request request) throws InterruptedException {
         final boolean taken = queueOf(request).offer(request, request.deadlineNs() - clock.nanoTime());
         onQueued();
@@ -156,8 +154,9 @@ final class RequestPump implements Runnable, ReplyHandler {
             if (!connected.isDone()) {
                 throw e;
             }
-            // Other nodes may accept the client, now or later. If none does in time, the exceptions of the requests
-            // name the reason.
+            // Other nodes may accept the client, now or later. If no node does so in time, the requests fail with an
+            // exception that gives
+            // the reason.
         }
         // Code chained to a future may leave the thread interrupted. The selector would then never wait again.
         Thread.interrupted();

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The requests themselves form linked lists, so the queue needs no memory of its own:
  *
  * <pre>
- *   arrived   newest -> ... -> oldest      callers' threads push, the client's takes all
- *   oldest    oldest -> ... -> newest      the same, turned round
+ *   arrived   newest -> ... -> oldest      the callers' threads add requests; the client's thread takes all
+ *   oldest    oldest -> ... -> newest      the same requests, in reverse order
  * </pre>
  *
  * <p>Threading: one thread at a time calls {@link #peek} and {@link #poll}; any thread calls the other methods.
@@ -23,12 +23,12 @@ final class RequestQueue {
     private final Places places;
     private @Nullable Request oldest;
 
-    /** Creates an empty queue with the given number of places. */
+    /** Creates an empty queue with the given capacity. */
     RequestQueue(final int placeCount) {
         places = new Places(placeCount);
     }
 
-    /** Adds a request, and waits for a free place if necessary. Returns false if there is none in that time. */
+    /** Adds a request, and waits for room if necessary. Returns false if the wait times out. */
     boolean offer(final Request request, final long waitNs) throws InterruptedException {
         if (!places.tryAcquire(waitNs, TimeUnit.NANOSECONDS)) {
             return false;
@@ -37,7 +37,7 @@ final class RequestQueue {
         return true;
     }
 
-    /** Adds a request if there is a free place and no other caller waits for one. */
+    /** Adds a request if there is room and no other caller is waiting. */
     boolean offerAtOnce(final Request request) {
         if (places.hasQueuedThreads() || !places.tryAcquire()) {
             return false;
@@ -46,7 +46,9 @@ final class RequestQueue {
         return true;
     }
 
-    /** Adds a request even if the queue is full. Only for the thread that frees the places, which must not wait for itself. */
+    /**
+     * Adds a request even if the queue is full. Only the thread that empties the queue may call this, because it must not wait for itself.
+     */
     void add(final Request request) {
         places.takeOne();
         push(request);

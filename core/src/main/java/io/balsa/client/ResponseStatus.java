@@ -47,8 +47,8 @@ public enum ResponseStatus {
     /** The cluster cannot be changed at the moment, for example because another change is in progress. Nothing changed; try again later. */
     CHANGE_DELAYED(13),
     /**
-     * The state of the node may be older than the query allows, and the node could not get a newer one. If there is a leader, the client
-     * sends the query to it before it reports this status. Ask again later, or allow a higher age. A node that is loading a snapshot rejects all
+     * The state of the node may be older than the query allows, and the node could not catch up. If there is a leader, the client sends the
+     * query to it before it reports this status. Ask again later, or allow a higher age. A node that is loading a snapshot rejects all
      * local queries with this status.
      */
     TOO_OLD(14);
@@ -67,7 +67,7 @@ public enum ResponseStatus {
     }
 
     /**
-     * Returns the status with a code.
+     * Returns the status that has this code.
      *
      * @throws IllegalArgumentException if there is none
      */
@@ -78,7 +78,7 @@ public enum ResponseStatus {
         return BY_CODE[code];
     }
 
-    /** Returns the status with a code, or null if there is none. */
+    /** Returns the status that has this code, or null if there is none. */
     static @Nullable ResponseStatus find(final int code) {
         return code < 0 || code >= BY_CODE.length ? null : BY_CODE[code];
     }

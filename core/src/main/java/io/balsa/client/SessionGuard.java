@@ -27,7 +27,7 @@ public interface SessionGuard {
         }
     };
 
-    /** Whether a client may use a session. */
+    /** The answer to whether a client may use a session. */
     enum Decision {
         /** The user may use the session for as long as it is open. */
         YES,

@@ -3,7 +3,8 @@ package io.balsa.client;
 /**
  * Decides when a client sends a ping, and when a node has been silent for too long.
  *
- * <p>A ping is due if either side was silent for the ping interval. So a client that only receives also shows the node that it is alive.
+ * <p>A ping is due if either side was silent for the ping interval. So a client that only receives data also sends pings, which tell the
+ * node that the client is alive.
  *
  * <p>On a slow network, a long request may take longer than the timeout, and the ping waits behind it. So the node is also considered alive
  * if a full connection has room again: the node must have received some bytes.
@@ -48,7 +49,9 @@ final class SilenceTimer {
         isFull = left > 0;
     }
 
-    /** The client sends a ping. If it does not fit into a full buffer, call this anyway: the node does not read. */
+    /**
+     * The client sends a ping. If it does not fit into a full buffer, call this anyway: a full buffer means that the node is not reading.
+     */
     void onPing(final long nowNs) {
         isPinging = true;
         pingedNs = nowNs;

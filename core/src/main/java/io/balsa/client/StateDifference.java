@@ -1,7 +1,7 @@
 package io.balsa.client;
 
 /**
- * Members whose state differs from that of a node, although both have applied the same entries.
+ * Members whose state differs from this node's state, although they have applied the same entries.
  *
  * @param members number of these members, normally 0
  * @param equalIndex last index at which the states were equal, 0 if they were not compared before

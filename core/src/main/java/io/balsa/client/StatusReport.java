@@ -40,14 +40,15 @@ import io.balsa.monitoring.TimeDistribution;
  * @param dataDirectory directory of its files
  * @param logOrigin random number that identifies the log, 0 for none. If two nodes have different numbers, their logs were started
  *     separately
- * @param commandVersion active version of commands, as far as the node has applied the log
+ * @param commandVersion active version of commands, according to the entries that the node has applied
  * @param newestCommandVersion newest version of commands that the node supports. A new version becomes active once all members support it
- * @param commitTimes times that commands needed until a majority had stored them, measured by this node while it was the leader
+ * @param commitTimes commit latencies: how long it took until a majority had stored each command, measured by this node while it was the
+ *     leader
  * @param syncTimes times of the log syncs
  * @param stateAgeNs time since the node's state was last known to be up to date, in nanoseconds; -1 if not known
- * @param stateDifference members whose state differs from that of the node
+ * @param stateDifference members whose state differs from this node's state
  * @param zone zone of the node, 0 for none
- * @param needsTwoZones whether commits need voters in two zones, as far as the node has applied the log
+ * @param needsTwoZones whether commits need voters in two zones, according to the entries that the node has applied
  * @param isWitness whether the node runs as a witness. It then has no state, and its command versions have no meaning
  */
 public record StatusReport(

@@ -2,8 +2,8 @@
  * Connects a program to a cluster.
  *
  * <p>Most users need only {@link io.balsa.client.BalsaClient}. It blocks, and threads can share it. It uses a
- * {@link io.balsa.client.PipelinedClient}, which a single thread polls. That client keeps many requests outstanding and allocates nothing
- * for them.
+ * {@link io.balsa.client.PipelinedClient}, which a single thread polls. {@code PipelinedClient} keeps many requests outstanding and
+ * allocates no memory for them.
  *
  * <p>A client in the same process as a node reaches it through memory ({@link io.balsa.client.ClientConfig.LocalNode}). Two in-memory pipes replace the
  * socket; everything else is the same. If another node becomes leader, the client connects to that one over the network.
@@ -13,12 +13,12 @@
  * session table recognizes repeated commands and returns the earlier response. The result is unknown after a deadline, a close or an
  * interrupt, or if the cluster has dropped the session. It is also unknown if the next leader has no room for the command.
  *
- * <p>The commands of a session keep their order. A leader accepts the commands of a connection only without a gap
+ * <p>The commands of a session keep their order. A leader accepts commands only if there is no gap in their numbers
  * ({@link io.balsa.gateway.CommandOrder}), and only from the newest connection of the session.
  *
- * <p>Queries go to the leader, or to other nodes that the user has chosen. A follower first asks the leader how far it must have applied
- * the log, and answers once it has done so (section 6.4). So every read reflects all commands that were acknowledged before it, on any
- * node. With another {@link io.balsa.client.ReadMode}, a node may answer alone.
+ * <p>Queries go to the leader, or to other nodes that the user has chosen. A follower first asks the leader for the commit index, and
+ * answers when it has applied the log up to that index (section 6.4). So every read reflects all commands that were acknowledged before it,
+ * on any node. With another {@link io.balsa.client.ReadMode}, a node may answer without asking other nodes.
  *
  * <p>Three classes are for operators. {@link io.balsa.client.StatusProbe} requests the status of one node.
  * {@link io.balsa.client.ClusterChange} changes the members or the leader. {@link io.balsa.client.SnapshotRequest} requests a snapshot for

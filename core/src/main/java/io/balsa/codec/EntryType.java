@@ -20,7 +20,7 @@ public final class EntryType {
     /** Closes a client session. */
     public static final int SESSION_CLOSE = 5;
     /**
-     * Starts a newer version of commands. The leader writes this entry only when every member can apply that version. A node of the first
+     * Activates a newer command version. The leader writes this entry only when every member can apply that version. A node of the first
      * release stops at this entry, as at every unknown type, so it never misinterprets the commands after it.
      */
     public static final int VERSION = 6;
@@ -31,8 +31,8 @@ public final class EntryType {
     public static final int TIME = 7;
 
     /**
-     * Stands for an entry of another type in the log of a witness. It has that entry's index and term, and no payload. Any other node stops
-     * at it.
+     * In the log of a witness, a placeholder for an entry of another type. It has that entry's index and term, and no payload. A node that
+     * is not a witness stops at such an entry.
      */
     public static final int WITHHELD = 8;
 

@@ -24,12 +24,13 @@ import org.agrona.MutableDirectBuffer;
  *   +--------------------+------------+------------+------------+--------+-----------+--------+-- ...
  * </pre>
  *
- * <p>The changes of {@link MembershipChange#twoZones} are a {@code ZoneRuleEntry} instead. A node of the first release stops at it.
+ * <p>The changes of {@link MembershipChange#twoZones} are a {@code ZoneRuleEntry} instead. A node of the first release stops at such an
+ * entry.
  *
  * <p>Threading: one thread at a time. Ownership: buffers are borrowed for the call.
  */
 public final class MembershipCodec {
-    /** Most operations in an entry. */
+    /** Maximum number of operations in an entry. */
     public static final int MAX_OPERATIONS = 1024;
 
     private static final int OPERATIONS_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH

@@ -6,8 +6,8 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a {@code SessionOpenEntry} that entries of the first release do not have. These are the limit for responses at the end of the
- * block, and the owner of the session after it. A session without an owner has no bytes after the block.
+ * The parts of a {@code SessionOpenEntry} that entries of the first release do not have. These are the limit for responses, at the end of
+ * the block, and the owner of the session, after the block. A session without an owner has no bytes after the block.
  *
  * <pre>
  *   | message header | block ... maxResponseBytes | length, 1 byte | owner, UTF-8 ... |

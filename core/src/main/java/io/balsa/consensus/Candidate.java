@@ -5,7 +5,7 @@ import io.balsa.consensus.quorum.JointQuorum;
 import io.balsa.consensus.quorum.VoteResult;
 
 /**
- * An election in progress: the nodes that were asked, and their answers (paper, 5.2; pre-vote: dissertation, 9.6).
+ * Tracks an election in progress: the nodes that were asked, and their answers (paper, 5.2; pre-vote: dissertation, 9.6).
  *
  * <p>This class is used for pre-votes and for votes. The node's own vote counts like any other. A candidate without a majority at the
  * timeout asks for pre-votes again. Meanwhile it still counts votes of the earlier election, because nodes with slow disks answer late.
@@ -20,7 +20,10 @@ final class Candidate {
     private long grantedMask;
     private long rejectedMask;
     private long unaskedMask;
-    /** Votes for the current term, in which this pre-candidate was a candidate before; 0 if it was not. */
+    /**
+     * Votes from the election that this node started in the current term, before it went back to pre-votes; 0 if there was no such
+     * election.
+     */
     private long lateMask;
 
     Candidate(final RaftState state, final Membership membership) {
@@ -28,7 +31,7 @@ final class Candidate {
         this.membership = membership;
     }
 
-    /** Starts to ask all other voters. This node itself agrees. */
+    /** Starts to ask all other voters. This node votes for itself. */
     void start(final Membership electorate, final boolean asPreVote, final boolean byTransfer) {
         lateMask = preVote ? lateMask : grantedMask;
         membership = electorate;
@@ -48,7 +51,7 @@ final class Candidate {
 
     /**
      * Counts a vote for the current term while this node asks for pre-votes. After a restart or a lost leadership, the node is no longer a
-     * candidate of that term. It may already have won that term, and must not win it a second time.
+     * candidate of that term. It may already have won that election, and must not win it a second time.
      */
     void onLateVote(final int voterId) {
         if (lateMask == 0) {
@@ -57,7 +60,7 @@ final class Candidate {
         lateMask |= maskOf(voterId);
     }
 
-    /** Returns whether this node has won its current term. */
+    /** Returns whether this node has won the election of its current term. */
     boolean isElected() {
         return JointQuorum.vote(membership, preVote ? lateMask : grantedMask, 0) == VoteResult.WON;
     }

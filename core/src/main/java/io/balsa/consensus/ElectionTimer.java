@@ -22,8 +22,8 @@ final class ElectionTimer {
     }
 
     /**
-     * Changes the limits and draws a new timeout. While the node hears from a leader, the timeout is never restarted. An old timeout below
-     * the new limits would break a lease that depends on them.
+     * Changes the limits and draws a new timeout. While the node hears from a leader, the timeout is never restarted. So an old timeout
+     * could stay below the new limits, and would break a lease that relies on them.
      */
     void configure(final int least, final int most) {
         leastTicks = least;
@@ -80,7 +80,7 @@ final class ElectionTimer {
         return startedAtTick + timeoutTicks;
     }
 
-    /** Returns whether a leader was heard within the minimum timeout. The node should then not vote (dissertation, 4.2.3). */
+    /** Returns whether the node has heard from a leader within the minimum timeout. The node should then not vote (dissertation, 4.2.3). */
     boolean isWithinLeastTimeout() {
         return clock.now() - startedAtTick < leastTicks;
     }

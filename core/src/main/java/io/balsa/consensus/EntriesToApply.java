@@ -4,8 +4,8 @@ package io.balsa.consensus;
  * Passes committed entries to the state machine, in order and each one once.
  *
  * <p>A follower passes only entries that are durable on its own disk. A leader may pass entries earlier, up to
- * {@link RaftConfig#maxApplyAheadEntries}, but not if they include a membership change. After a power cut, it would otherwise ask the old
- * members for votes, and they may no longer exist.
+ * {@link RaftConfig#maxApplyAheadEntries}, but not if they include a membership change. Otherwise, after a power cut, the node would ask
+ * the old members for votes, and they may no longer exist.
  *
  * <p>No entries are passed before the current term is durable. After a crash, the node would otherwise have some of these entries but an
  * older term. It could then accept a leader of that older term, whose log has other entries at the same indexes.

@@ -9,8 +9,8 @@ import io.balsa.consensus.progress.ProgressState;
 import io.balsa.consensus.progress.ProgressTracker;
 
 /**
- * Decides the order of the log. The leader gives each proposal its index, replicates it, and commits it when a quorum has it durably
- * (paper, 5.3 and 5.4).
+ * Decides the order of the log. The leader assigns an index to each proposal and replicates the entry. It commits the entry when a quorum
+ * has stored it durably (paper, 5.3 and 5.4).
  *
  * <p>The leader sends entries before its own sync has finished. Its own log counts for a commit only up to its durable index (dissertation,
  * section 10.2.1). At each drain, {@link Replication} computes the messages from each {@link Progress}.
@@ -110,7 +110,8 @@ final class Leader {
     // ---- Proposals
 
     /**
-     * Adds proposals. A removed leader, which only continues until another one is elected, accepts no proposals (dissertation, 4.2.2).
+     * Adds proposals. A leader that was removed from the membership continues only until another one is elected, and accepts no proposals
+     * (dissertation, 4.2.2).
      *
      * @return index of the first entry, or a {@link Refusal}
      */
@@ -147,7 +148,7 @@ final class Leader {
      *
      * <p>The limits for uncommitted entries do not apply. Otherwise, the clients of a busy cluster could block the change forever.
      *
-     * <p>A removed leader may still propose a change without effect. It proves to the members that the removal is committed.
+     * <p>A removed leader may still propose a no-op change. That entry proves to the members that the removal is committed.
      *
      * @return index of the entry, or a {@link Refusal}
      */
@@ -266,7 +267,7 @@ final class Leader {
 
     // ---- Output
 
-    /** Reports the entries that this leader creates itself, before all later entries. */
+    /** Reports the entries that this leader creates itself. They are reported before any later entry. */
     boolean drainOwnEntries(final RaftOutput output) {
         boolean told = false;
         if (termStartOwed) {
@@ -278,7 +279,7 @@ final class Leader {
     }
 
     /**
-     * Ends a joint membership if the leader must do this by itself (dissertation, 4.3). This depends only on the membership, so a new
+     * Ends a joint membership if it is marked to end automatically (dissertation, 4.3). This depends only on the membership, so a new
      * leader does it, too.
      */
     private boolean drainLeaveJoint(final RaftOutput output) {

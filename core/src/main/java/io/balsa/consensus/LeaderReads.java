@@ -3,11 +3,13 @@ package io.balsa.consensus;
 import io.balsa.consensus.progress.ProgressTracker;
 
 /**
- * Confirms linearizable reads on the leader, its own and those of followers. It uses rounds of messages or a lease (dissertation, 6.4).
+ * Confirms linearizable reads on the leader, both local reads and reads on followers. It uses rounds of messages or a lease (dissertation,
+ * 6.4).
  *
- * <p>The lease works as follows. If a quorum has answered a round, its members followed this leader after the start of the round. After
- * that, they do not vote until the minimum election timeout has passed. So no other node can become leader until {@code leaseDurationNs}
- * after the <em>start</em> of the round. This holds if the clocks drift apart by less than the election timeout minus the lease duration.
+ * <p>The lease works as follows. If a quorum has answered a round, its members still accepted this leader after the round had started.
+ * After that, they do not vote until the minimum election timeout has passed. So no other node can become leader until
+ * {@code leaseDurationNs} after the <em>start</em> of the round. This holds if the clocks drift apart by less than the election timeout
+ * minus the lease duration.
  *
  * <p>The time is checked when a read is requested. So a process that was paused notices that its lease has ended, and uses a round instead.
  * After this leader has asked another node to start an election, there is no lease for the rest of the term. That message may take effect
@@ -42,7 +44,7 @@ final class LeaderReads {
         peers.clear();
     }
 
-    /** Ends the lease, or allows a new one. Answers to earlier rounds never count for the new one. */
+    /** Ends the lease, or allows a new one. Answers to earlier rounds never count for a new lease. */
     void wantLease(final boolean isWanted) {
         if (isLeaseWanted && !isWanted) {
             rounds.forgetTimes();

@@ -5,8 +5,8 @@ package io.balsa.consensus;
  * has the whole log. It then asks the follower to start an election immediately, and again with each heartbeat. If this does not succeed
  * within an election timeout, the leader cancels the transfer and accepts proposals again.
  *
- * <p>If too few disks have room for the leader's last entries, these can never be committed. The transfer can then start although the
- * follower lacks them.
+ * <p>If too few disks have room for the leader's last entries, these entries can never be committed. In that case, the transfer may start
+ * although the follower does not have them.
  *
  * <p>The end of each transfer is reported once. The transfer was successful if the next leader is the given follower, and if this node
  * hears from it within an election timeout.
@@ -58,7 +58,7 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Repeats the request to the target. The first one may be lost, or the target could not be a candidate because it still had to apply a
+     * Repeats the request to the target. The first request may be lost. Or the target may have ignored it, because it still had to apply a
      * membership change.
      */
     void askAgain() {

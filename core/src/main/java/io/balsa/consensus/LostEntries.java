@@ -3,8 +3,8 @@ package io.balsa.consensus;
 /**
  * Recovery of a node that has lost log entries after it acknowledged them. Its disk was emptied, replaced by an old copy, or repaired.
  *
- * <p>Raft requires that a voter keeps its term, its vote and all acknowledged entries (paper, 5.4.3). A node that has lost some of this
- * could help to elect a leader that lacks committed entries. So it returns in steps:
+ * <p>Raft requires that a voter keeps its term, its vote and all acknowledged entries (paper, 5.4.3). A node that has lost any of these
+ * could help to elect a leader that lacks committed entries. So the node rejoins in steps:
  *
  * <pre>
  *   step             the node sends                                     until
@@ -15,20 +15,20 @@ package io.balsa.consensus;
  *
  * <p>Step 1 is necessary because the node may also have lost the newest term, in which it had helped to commit entries. It could then
  * accept an older leader that has not stepped down yet, and help it to commit other entries at the same indexes. A majority would be enough
- * to find the newest committed term. But another voter might be a candidate of a later term that can still win with a vote that this node
- * has forgotten. A removed member that does not know about its removal is not asked. This is unsafe only if that member has been such a
- * candidate since before its removal.
+ * to find the newest committed term. But this node may have forgotten a vote that it gave in a later term, and that candidate could still
+ * win. A removed member that does not know about its removal is not asked. This is unsafe only if that member has been such a candidate
+ * since before its removal.
  *
- * <p>The request of step 1 is a linearizable read (dissertation, 6.4) that only the other voters confirm. {@link PeerReads} is the
- * leader's side.
+ * <p>The request of step 1 is a linearizable read (dissertation, 6.4) that only the other voters confirm. {@link PeerReads} handles it on
+ * the leader.
  *
  * <p>Step 2 ends when two things are committed and durable on this node. The first is an entry of its current term, because the leader of
  * that term has all entries committed in earlier terms. The second is this leader's commit index at the end of step 1, because those
- * commits may have counted this node. It is not sufficient to get back only the entries whose loss is known, because the node may have
+ * commits may have counted this node. Fetching only the entries that are known to be lost is not sufficient, because the node may have
  * acknowledged more.
  *
- * <p>A node cannot detect such a loss by itself. After a repair, {@link RecoveredState#votingFrom} contains it. Otherwise a leader or
- * another member reports how much of the log this node once had.
+ * <p>A node cannot detect such a loss by itself. After a repair, the caller reports the loss with {@link RecoveredState#votingFrom}.
+ * Otherwise a leader or another member reports how much of the log this node once had.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -44,7 +44,7 @@ final class LostEntries {
     private long requestId;
 
     private boolean isRequestOwed;
-    /** Index of a loss that the caller does not know yet, 0 for none. */
+    /** Index of a loss that was not reported to the caller yet, 0 for none. */
     private long unreportedIndex;
 
     LostEntries(final RaftState state, final ReadIndexQueue reads, final long voteFromIndex) {
@@ -93,8 +93,8 @@ final class LostEntries {
     }
 
     /**
-     * Handles the confirmation of a read. Only the answer to the last request ends step 1. As long as the leader has an open request of this
-     * node, it knows that the node is silent.
+     * Handles the confirmation of a read. Only the answer to the last request ends step 1. While such a request is pending, the leader
+     * knows that this node does not answer.
      *
      * @param index highest index that the leader may have committed with earlier acknowledgements of this node
      */

@@ -4,7 +4,7 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.ProgressTracker;
 
 /**
- * Reads of followers that the leader must confirm (dissertation, 6.4). One place per follower is sufficient, because a read number includes
+ * Reads of followers that the leader must confirm (dissertation, 6.4). One slot per follower is sufficient, because a read number includes
  * all earlier reads of that follower.
  *
  * <p>Each slot contains the reads that wait for a round and those in the current round. A request during a round waits for the next one,
@@ -100,7 +100,7 @@ final class PeerReads {
 
     /**
      * Returns whether all voters have confirmed a round, except the silent ones (see {@link #silentMask}). If only one voter is silent,
-     * this is sufficient, because a later leader needs the vote of another one. If several are silent, they might elect a leader among
+     * this is sufficient, because a later leader needs the vote of another voter. If several are silent, they might elect a leader among
      * themselves. So a majority must have confirmed as well.
      */
     private boolean isConfirmedByOthers(
@@ -127,7 +127,7 @@ final class PeerReads {
         return mask;
     }
 
-    /** Removes all reads, because this node is no longer the leader. The followers ask the next one. */
+    /** Removes all reads, because this node is no longer the leader. The followers ask the next leader. */
     void clear() {
         slots = NONE;
         waitingCount = 0;

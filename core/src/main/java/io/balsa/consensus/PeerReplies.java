@@ -1,7 +1,7 @@
 package io.balsa.consensus;
 
 /**
- * Stores the few answers that cannot be computed from the state. There is one place per kind and peer.
+ * Stores the few answers that cannot be computed from the state. It keeps one answer of each kind per peer.
  *
  * <p>A newer answer replaces an older one of the same kind that was not sent yet. This has the same effect as a lost message. A linear
  * search is sufficient, because a node has few peers. Peers that are not members, because they were removed or will be added, also get a
@@ -50,9 +50,9 @@ final class PeerReplies {
     }
 
     /**
-     * Stores an answer that informs a leader or candidate of an older term about the newer term. Without this, a node with a higher term
-     * could stay alone while its peers follow the old leader, or a candidate could stay behind forever. The answer is a rejection of index
-     * 0. It has no effect if the receiver is leader of the newer term by then.
+     * Stores an answer that informs a leader or candidate of an older term about the newer term. Without it, a node with a higher term
+     * could stay isolated while its peers follow the old leader. A candidate could also stay in an old term forever. The answer is a
+     * rejection of index 0. It has no effect if the receiver is leader of the newer term by then.
      */
     void oweStaleTermReply(final int peerId) {
         owe(slotOf(peerId), STALE_TERM | RECEIVING, STALE_TERM);
@@ -99,8 +99,9 @@ final class PeerReplies {
     /** @return the kinds of answers that were not sent */
     private int send(final RaftOutput output, final Slot slot, final boolean durable) {
         int left = slot.kinds;
-        // A pre-vote is not a promise, but it must wait, too. Otherwise, the next term could cancel a vote that is just
-        // being written to disk. With slow syncs, there would never be a leader.
+        // A pre-vote is not a promise, but it must wait, too. Otherwise, the next term could cancel a vote that is
+        // still being written to
+        // disk. With slow syncs, there would never be a leader.
         if (!durable) {
             return left;
         }

@@ -15,8 +15,8 @@ package io.balsa.consensus;
  * </pre>
  *
  * <p>When the log is truncated, the last valid index of earlier runs decreases. This is important if entries are written, removed, and
- * replaced by other entries with the same indexes. A late report for the first write must not count for the second one. Otherwise, a
- * follower could acknowledge an entry that is lost in a crash, and a leader could count it.
+ * replaced by other entries with the same indexes. A late report that the first write is durable must not be taken to cover the second
+ * write. Otherwise, a follower could acknowledge an entry that is lost in a crash, and a leader could count it.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */

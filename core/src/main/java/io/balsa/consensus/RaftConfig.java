@@ -1,7 +1,8 @@
 package io.balsa.consensus;
 
 /**
- * The settings of the core. Times are in ticks, whose length the caller chooses. Sizes are in bytes of payload, as counted by the caller.
+ * The settings of the core. Times are in ticks. The caller chooses the length of a tick. Sizes are in bytes of payload, as counted by the
+ * caller.
  *
  * <p>All settings except {@code nodeId} and {@code seed} can be changed with {@link Raft#configure} while a node runs. Use
  * {@link #toBuilder()} for a change, so that all values are checked again.
@@ -12,8 +13,8 @@ package io.balsa.consensus;
  * @param heartbeatTicks number of ticks between heartbeats of a leader, at least 1
  * @param preVote whether a node asks for pre-votes before it starts a new term, so that a node that was disconnected does not disturb the
  *     others (dissertation, 9.6)
- * @param checkQuorum whether a leader steps down if it hears from no majority for {@code electionTicks}, and no node votes while it hears
- *     from a leader (dissertation, 6.2 and 4.2.3)
+ * @param checkQuorum whether a leader steps down if it hears from no majority for {@code electionTicks}, and whether a node refuses to vote
+ *     while it hears from a leader (dissertation, 6.2 and 4.2.3)
  * @param priority priority of this node; a voter that can be leader itself rejects a candidate with a lower priority, unless the log of the
  *     candidate is longer
  * @param maxEntriesPerAppend maximum number of entries in one append message, from 1 to {@link Taken#MAX_ENTRIES}
@@ -27,14 +28,15 @@ package io.balsa.consensus;
  * @param maxApplyAheadEntries maximum number of committed entries that a leader applies before they are durable on its own disk; 0 for none
  * @param leaseDurationNs duration of a lease. If a quorum answers a heartbeat, reads need no further message for this time after the
  *     heartbeat, see {@link Raft#requestLeaseRead}; 0 for no lease. It must be equal on all nodes, and needs {@code checkQuorum}. It must
- *     be below {@code electionTicks} in real time, minus two ticks and minus the possible difference of two clocks in that time. (A voter
- *     counts the current tick as a whole one, and that tick may have been late.)
- * @param quietStart whether a restarted node does not vote and does not start an election for {@code electionTicks}. So it first hears from
- *     an existing leader, which may know that the disk of this node was replaced by an older state, see {@link RaftOutput#onEntriesLost}
+ *     be shorter than the duration of {@code electionTicks - 2} ticks, minus the possible clock drift in that time. (A voter counts the
+ *     current tick as a whole one, and that tick may have been late.)
+ * @param quietStart whether a restarted node waits {@code electionTicks} before it votes or starts an election. This gives it time to hear
+ *     from an existing leader. That leader may know that the disk of this node was replaced by an older state, see
+ *     {@link RaftOutput#onEntriesLost}
  * @param stepDownOnRemoval whether a leader becomes a follower after it has applied a membership in which it is not a voter (dissertation,
  *     4.2.2). Otherwise it continues, without counting itself, until another node is leader
  * @param firstReadId number of the first read. The leader also sees the read numbers of followers. If messages can survive a restart of the
- *     sender, use another start number each time
+ *     sender, use a different number after each restart
  * @param seed seed of the random election timeouts; it must differ between nodes
  */
 public record RaftConfig(

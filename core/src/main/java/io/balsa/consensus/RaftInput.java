@@ -1,8 +1,8 @@
 package io.balsa.consensus;
 
 /**
- * The inputs of {@link Raft} that come from other members. {@link RaftOutput} has the method that sends each message, and explains its
- * values.
+ * The inputs of {@link Raft} that come from other members. For each message, {@link RaftOutput} has a method that sends it and describes
+ * its fields.
  *
  * <p>{@code from} is the node that sent the message. Messages must be complete, undamaged and free of negative numbers.
  *
@@ -22,15 +22,15 @@ public interface RaftInput {
     /** Handles the answer of a voter. */
     void onVoteReply(int from, long term, boolean preVote, boolean granted);
 
-    /** Handles the commit index and its term from the last vote request or vote reply. */
+    /** Handles the commit index that came with the last vote request or vote reply, and the term of that entry. */
     void onCommitTold(long index, long term);
 
     /**
      * Handles an append with or without entries (paper, 5.3). The caller has checked the entries.
      *
      * @param entriesTerm term of all entries, from {@code prevTerm} to {@code term}; ignored if there are none
-     * @return index of the first entry that the caller must write, with all later ones of the message, after it has truncated its log
-     *     before that index; 0 if there is nothing to write
+     * @return index of the first entry that the caller must write, or 0 if there is nothing to write. The caller removes any entries from
+     *     that index on, and appends the message's entries from that index on
      */
     long onAppendRequest(
             int from,

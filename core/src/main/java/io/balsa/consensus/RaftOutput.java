@@ -5,10 +5,10 @@ package io.balsa.consensus;
  *
  * <p>The core calls a {@code send} method only after the state that the message reports is durable. So an implementation can execute each
  * call immediately. If a {@code send} method returns false, the message was not accepted, for example because there is no connection or the
- * queue is full. A later drain offers it again if it still makes sense. An accepted message may be lost.
+ * queue is full. A later drain offers it again if it is still needed. An accepted message may be lost.
  *
- * <p>Methods with a default belong to optional features. With the defaults, the node offers no snapshots, followers cannot read, and some
- * events are not reported.
+ * <p>Methods with a default implementation belong to optional features. With the defaults, the node offers no snapshots, followers cannot
+ * read, and some events are not reported.
  *
  * <p>Threading: called on the thread that calls {@code drain}. An implementation must not call {@link Raft}.
  */
@@ -23,16 +23,16 @@ public interface RaftOutput {
 
     /**
      * Reports that this node has lost entries up to {@code index}, according to the leader or another member. The disk was replaced by an
-     * older state, emptied, or partly lost. The node does not take part in elections until it has these entries again, and also a committed
+     * older state, emptied, or partly lost. The node stays out of elections until it has these entries again. It also needs a committed
      * entry of the current leader's term. The node may have lost even more entries, and that leader has all of them (paper, 5.4.3).
      *
-     * <p>The caller must store the index durably until {@link RaftStatus#mayVote}, and pass it to {@link RecoveredState#votingFrom} at the
-     * next start.
+     * <p>The caller must store the index durably until {@link RaftStatus#mayVote} returns true, and pass it to
+     * {@link RecoveredState#votingFrom} at the next start.
      *
      * <p>The node also does not answer a leader until all other voters are known to follow that leader, because it may have lost a newer
      * term, too. It uses {@link #sendReadRequest} for this, so that method must be implemented as well.
      *
-     * <p>The default stops the node, because without the stored index, it would vote after a restart.
+     * <p>The default implementation stops the node. Without the stored index, the node would vote after a restart.
      */
     default void onEntriesLost(final long index) {
         throw new InvariantViolation("this node lacks entries that it acknowledged: up to index=" + index
@@ -40,15 +40,16 @@ public interface RaftOutput {
     }
 
     /**
-     * Reports a new term of this leader. Append an empty entry. {@link #onAppend} includes it.
+     * Reports that this node has started a term as leader. The caller must append an empty entry. The next {@link #onAppend} covers this
+     * entry.
      *
      * @param index index of the entry, directly after the last one
      */
     void onTermStart(long index, long term);
 
     /**
-     * Reports that this leader ends a joint membership by itself. Append a membership entry for this (dissertation, 4.3). {@link #onAppend}
-     * includes it.
+     * Reports that this leader ends a joint membership automatically (dissertation, 4.3). The caller must append the membership entry. The
+     * next {@link #onAppend} covers this entry.
      *
      * @param index index of the entry, directly after the last one
      */
@@ -105,8 +106,8 @@ public interface RaftOutput {
      *     the commit index
      * @param commitIndex commit index of the leader
      * @param readRound newest round that confirms reads; the reply returns it
-     * @return number of accepted entries, which may be lower, and their bytes, as {@link Taken#of}; {@link Taken#NOTHING} if the message
-     *     was not accepted
+     * @return how many entries and bytes were accepted, packed by {@link Taken#of}; this may be fewer than {@code entryCount}.
+     *     {@link Taken#NOTHING} if the message was not accepted
      */
     long sendAppendRequest(
             int peerId,
@@ -170,10 +171,10 @@ public interface RaftOutput {
     }
 
     /**
-     * Passes the committed entries up to this index, which never decreases, to be applied.
+     * Offers the committed entries up to this index to be applied. The index never decreases.
      *
      * @return index of the last accepted entry, at most {@code commitIndex}. The next drain offers the rest again, so the receiver decides
-     *     about the number of entries per call
+     *     how many entries it accepts per call
      */
     long onCommit(long commitIndex);
 

@@ -172,7 +172,10 @@ final class RaftState {
         persistence.onTruncated(fromIndex);
     }
 
-    /** Handles a new membership entry in the log. A leader proposes it only after all earlier ones are applied, so those are committed. */
+    /**
+     * Handles a new membership entry in the log. A leader proposes such an entry only after it has applied all earlier ones. So the earlier
+     * ones are committed.
+     */
     void onMembershipEntry(final long index) {
         if (!terms.contains(index)) {
             throw new InvariantViolation("a membership entry was reported that is not in the log: index=" + index
@@ -191,7 +194,10 @@ final class RaftState {
         }
     }
 
-    /** Handles a durable snapshot up to {@code index}. The log continues after it, with its later entries if they match the snapshot. */
+    /**
+     * Handles a durable snapshot up to {@code index}. The log then starts after the snapshot. Later entries are kept if the log matches the
+     * snapshot.
+     */
     void installSnapshot(final long index, final long snapshotTerm) {
         if (terms.matches(index, snapshotTerm)) {
             terms.compact(index);
@@ -206,7 +212,7 @@ final class RaftState {
         endSnapshot(index);
     }
 
-    /** Returns whether another log is at least as up to date as that of this node (paper, 5.4.1). */
+    /** Returns whether another log is at least as up to date as this node's log (paper, 5.4.1). */
     boolean isUpToDate(final long candidateLastIndex, final long candidateLastTerm) {
         return candidateLastTerm > lastTerm() || (candidateLastTerm == lastTerm() && candidateLastIndex >= lastIndex());
     }

@@ -139,8 +139,8 @@ public final class RaftStatus {
     }
 
     /**
-     * Returns whether this node is the leader but cannot have a lease in this term, because it asked another node to take over and that
-     * node did not.
+     * Returns whether this leader cannot have a lease for the rest of its term. This happens if it asked another node to take over, and
+     * that node did not.
      */
     public boolean hasForfeitedLease() {
         return roles.isLeader() && roles.leader().hasForfeitedLease();

@@ -4,11 +4,12 @@ package io.balsa.consensus;
  * Confirms linearizable reads without a log entry (dissertation, section 6.4).
  *
  * <p>Reads are numbered in the order of arrival. On a leader, a <em>round</em> includes all waiting reads and stores the commit index at
- * its start. The round is confirmed when a quorum has answered a message that was sent after the start. Until then, no other leader had
- * committed anything. So the stored index includes all writes that were acknowledged before the reads were requested.
+ * its start. The round is confirmed when a quorum has answered a message that was sent after the start. This proves that no other leader
+ * had committed anything when the round started. So the stored index includes all writes that were acknowledged before the reads were
+ * requested.
  *
- * <p>Reads are never added to a running round, because they may have seen a later commit. An answer confirms its own round and all earlier
- * ones. A follower asks its leader to do this, and repeats the request until it gets an answer.
+ * <p>Reads are never added to a running round, because their clients may already have seen a later commit. An answer confirms its own round
+ * and all earlier ones. A follower asks its leader to confirm its reads, and repeats the request until it gets an answer.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -125,7 +126,7 @@ final class ReadIndexQueue {
     }
 
     /**
-     * Handles the confirmation of the leader for reads up to this one.
+     * Handles the leader's confirmation of all reads up to the given id.
      *
      * @return false if the confirmation does not match any waiting read
      */

@@ -7,15 +7,15 @@ package io.balsa.consensus;
  * <p>An answer to a round proves that its sender still followed this leader at some time after the start of the round. The numbers increase
  * over all terms.
  *
- * <p>The time of a round is that of the last {@link #onClock} before it. It may be too early but never too late, so a lease that starts at
- * this time never ends too late (dissertation, 6.4.1).
+ * <p>The start time of a round comes from the last call of {@link #onClock} before the round. It may be too early but never too late, so a
+ * lease that starts at this time never ends too late (dissertation, 6.4.1).
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class ReadRounds {
     private static final long[] NONE = {};
 
-    /** Number of rounds whose start time is stored. Later answers do not extend a lease. */
+    /** Number of rounds whose start time is stored. Answers to older rounds do not extend a lease. */
     private static final int REMEMBERED = 128;
 
     private static final long NEVER = Long.MIN_VALUE;

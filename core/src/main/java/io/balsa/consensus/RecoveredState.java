@@ -3,7 +3,7 @@ package io.balsa.consensus;
 import io.balsa.consensus.membership.Membership;
 
 /**
- * The state that a node has stored and loads at its start.
+ * The stored state that a node loads when it starts.
  *
  * @param membership membership at {@code appliedIndex}; for a new node, the first membership of the group
  * @param term last stored term, 0 for a new node
@@ -15,8 +15,9 @@ import io.balsa.consensus.membership.Membership;
  *     the state machine again
  * @param voteFromIndex minimum commit index at which this node may vote and lead, 0 for immediately. A node that has lost entries uses the
  *     highest index that it is known to have acknowledged. With the acknowledgement, it had promised not to vote for candidates without
- *     these entries. It votes again after an entry of its term is committed at this index or later, see {@link RaftOutput#onEntriesLost}.
- *     Use {@link #NEVER} for a node that must never vote again; it must be removed from the members and added again
+ *     these entries. It votes again after an entry of its current term is committed at this index or later, see
+ *     {@link RaftOutput#onEntriesLost}. Use {@link #NEVER} for a node that must never vote again; it must be removed from the members and
+ *     added again
  */
 public record RecoveredState(
         Membership membership,
@@ -26,7 +27,7 @@ public record RecoveredState(
         long commitIndex,
         long appliedIndex,
         long voteFromIndex) {
-    /** Value of {@code voteFromIndex} for a node that has lost its votes. */
+    /** Value of {@code voteFromIndex} for a node that has forgotten its earlier votes. */
     public static final long NEVER = Long.MAX_VALUE;
 
     /** Creates the state of a node that has lost nothing. */

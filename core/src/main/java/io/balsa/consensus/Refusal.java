@@ -3,8 +3,8 @@ package io.balsa.consensus;
 import io.balsa.consensus.membership.MembershipRefusedException;
 
 /**
- * The reason why the core rejected a request. Reasons are negative numbers, so they can use the same return value as indexes and counts.
- * This path must not allocate memory.
+ * The reason why the core rejected a request. Reasons are negative numbers, so a method can return either a reason or an index. This path
+ * must not allocate memory.
  */
 public final class Refusal {
     /** This node is not the leader; {@link Raft#leaderId()} may know the leader. */
@@ -31,7 +31,7 @@ public final class Refusal {
     public static final int NO_VOTERS = -11;
     /** More than one voter would change; this needs a joint membership. */
     public static final int MORE_THAN_ONE_VOTER = -12;
-    /** The group would have more members than a membership can contain. */
+    /** The group would exceed the maximum number of members. */
     public static final int TOO_MANY_MEMBERS = -13;
     /** This leader was removed from the group and only continues until another leader is elected. */
     public static final int NOT_A_MEMBER = -14;

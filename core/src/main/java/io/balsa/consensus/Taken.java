@@ -1,8 +1,8 @@
 package io.balsa.consensus;
 
 /**
- * The part of an append that the network accepted: the number of entries and their bytes. Both are in one number, because this path must
- * not allocate memory.
+ * The part of an append that the network accepted: the number of entries and their bytes. Both are packed into one {@code long}, because
+ * this path must not allocate memory.
  *
  * <pre>
  *   63                        24 23              0
@@ -29,7 +29,7 @@ public final class Taken {
      * Returns both values as one number.
      *
      * @param entries number of entries, from 0 to {@link #MAX_ENTRIES}
-     * @param bytes length of those entries for the limits of unacknowledged appends, from 0 to 2<sup>39</sup> - 1
+     * @param bytes length of those entries, which counts toward the limits for unacknowledged appends, from 0 to 2<sup>39</sup> - 1
      */
     public static long of(final int entries, final long bytes) {
         return bytes << ENTRY_BITS | entries;

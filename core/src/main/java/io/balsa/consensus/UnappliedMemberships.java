@@ -1,8 +1,8 @@
 package io.balsa.consensus;
 
 /**
- * The log indexes of membership changes that are not applied yet. A leader has at most one, and a follower that receives missing entries
- * may have several.
+ * The log indexes of membership changes that are not applied yet. A leader has at most one such change. A follower that is catching up may
+ * have several.
  *
  * <p>A leader proposes a change only after all earlier ones are applied. So a log with two changes proves that the first one is committed.
  * After a restart, a node has no other way to know this before it hears from a leader. Without this knowledge, it might start an election

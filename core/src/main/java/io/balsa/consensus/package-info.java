@@ -11,7 +11,7 @@
  * acknowledgement waits for the sync of the entries.
  *
  * <p>A program that uses this package must provide a log, a way to send messages, and a timer. {@code io.balsa.example.EmbeddedCore} in the
- * tests is a whole cluster in two hundred lines. Each turn of its loop has these steps: pass the inputs, write the entries that
+ * tests builds a whole cluster in two hundred lines. Each turn of its loop has these steps: pass the inputs, write the entries that
  * {@code onAppendRequest} asks for, drain, sync, and report the sequence with {@code onPersisted}.
  *
  * <p>This package knows only the indexes and terms of entries ({@link io.balsa.consensus.TermTable}), not their payloads.
@@ -25,8 +25,8 @@
  * <p>A membership takes effect when its entry is applied, as in etcd. Until a majority of the new voters knows that this entry is
  * committed, a majority of the old voters must keep running. Otherwise the new voters would wait for the votes of the old ones forever.
  *
- * <p>This period ends when the leader has applied another membership entry, which may change nothing. A log with two membership entries
- * proves that the first one is committed.
+ * <p>This period ends when the leader has applied another membership entry, even one that changes nothing. A log with two membership
+ * entries proves that the first one is committed.
  *
  * <p>In comments, "paper" means Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (extended version).
  * "Dissertation" means Ongaro, Consensus: Bridging Theory and Practice.

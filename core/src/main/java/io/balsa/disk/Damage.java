@@ -6,9 +6,9 @@ import java.nio.file.Path;
 
 /** Creates the exceptions for damaged storage. Each message says what the operator can do. */
 public final class Damage {
-    /** Name of the subdirectory of a data directory whose files can be repaired. */
+    /** Name of the log's subdirectory. Its files can be repaired. */
     public static final String LOG_DIRECTORY = "log";
-    /** Name of the subdirectory of a data directory in which another file can replace a damaged one. */
+    /** Name of the snapshots' subdirectory. There, another file can replace a damaged one. */
     public static final String SNAPSHOT_DIRECTORY = "snapshots";
 
     private static final String REPLACE =

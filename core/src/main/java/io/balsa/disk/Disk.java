@@ -60,7 +60,7 @@ public interface Disk {
         return openToRead(file);
     }
 
-    /** Returns whether a file has other names. Hard links create such names for the same bytes. */
+    /** Returns whether a file has other names, that is, other hard links. */
     default boolean hasOtherNames(final Path file) throws IOException {
         return false;
     }
@@ -71,15 +71,15 @@ public interface Disk {
     /**
      * Deletes a large file in small steps, so that syncs of other files do not wait long. Fails if the file does not exist.
      *
-     * <p>The name is removed first and durably, so a process that opens the file finds all of it or no file. A process that already has the
-     * file open sees it become shorter, unless it used {@link #openToKeep}. If the file already had other names before this call, for
-     * example in a backup with hard links, the content stays complete under those names.
+     * <p>The name is removed first and durably, so a process that opens the file finds either the whole file or no file. A process that
+     * already has the file open sees it become shorter, unless it used {@link #openToKeep}. If the file already had other names before this
+     * call, for example in a backup with hard links, the content stays complete under those names.
      */
     default void deleteInPieces(final Path file) throws IOException {
         delete(file);
     }
 
-    /** Renames a file in one step, so other processes see either the old or the new state. Replaces the target if it exists. */
+    /** Renames a file atomically, so other processes see either the old or the new state. Replaces the target if it exists. */
     void rename(Path from, Path to) throws IOException;
 
     /** Makes all creations, renames and deletions in a directory durable. */
@@ -95,8 +95,8 @@ public interface Disk {
     }
 
     /**
-     * Returns a function that returns the free space of the file system with this directory, in bytes; {@link Long#MAX_VALUE} if it is not
-     * known. Any thread may call the function.
+     * Returns a supplier of the free space of the file system with this directory, in bytes; {@link Long#MAX_VALUE} if it is not known. Any
+     * thread may call the function.
      */
     default LongSupplier freeBytes(final Path directory) {
         return () -> Long.MAX_VALUE;

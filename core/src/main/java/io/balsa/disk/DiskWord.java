@@ -3,11 +3,11 @@ package io.balsa.disk;
 import java.io.IOException;
 
 /**
- * A word of 8 bytes in a file that changes in one step. It is for values that change often and must survive the end of the process. A
+ * An 8-byte word in a file, which is updated atomically. It is for values that change often and must survive the end of the process. A
  * change costs almost nothing.
  *
  * <p>Readers of the file see the value that was set last. If the process ends during {@link #set}, they see the old or the new value, never
- * a mix. After a power cut, the word contains the last value before the last {@link DiskFile#force}, or any later value.
+ * a mix. After a power cut, the word contains the value that it had at the last {@link DiskFile#force}, or any later value.
  *
  * <p>Threading: one caller at a time. Errors: an {@link IOException} that names the file.
  */

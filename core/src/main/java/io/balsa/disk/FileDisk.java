@@ -38,8 +38,8 @@ public final class FileDisk implements Disk {
     private static final Set<String> COPYING_FILE_SYSTEMS = Set.of("btrfs", "zfs", "bcachefs");
 
     /**
-     * Position of the next shared lock. Each reader that protects a file locks a different byte, because Java does not allow a process two
-     * locks on the same byte, not even shared ones. The locked byte does not have to exist.
+     * Position of the next shared lock. Each reader that protects a file locks a different byte, because Java does not let a process hold
+     * two locks on the same byte, not even shared ones. The locked byte does not have to exist.
      */
     private static final AtomicLong NEXT_KEPT = new AtomicLong();
 
@@ -262,7 +262,7 @@ public final class FileDisk implements Disk {
                 channel.read(name, 0);
                 throw new DiskLockedException(file, new String(name.array(), StandardCharsets.UTF_8).trim());
             }
-            // The length is always the same, so a full disk has space when the name is written again.
+            // The length is always the same, so the name can be written again even on a full disk.
             Arrays.fill(name.array(), (byte) ' ');
             final byte[] bytes = holder.getBytes(StandardCharsets.UTF_8);
             name.put(bytes, 0, Math.min(bytes.length, HOLDER_LENGTH)).clear();

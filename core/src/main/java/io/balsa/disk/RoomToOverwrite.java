@@ -4,7 +4,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Reserves free space on copy-on-write file systems, which need free space even to overwrite existing bytes. Without this space, the next
- * write to the log or of a vote would fail, and that would stop the node. So new files must not use the reserve.
+ * write of a log entry or a vote would fail, and that would stop the node. So new files must not use the reserve.
  *
  * <p>Other file systems need no such reserve. But even there, new files may have to leave space for other files.
  *
@@ -44,7 +44,7 @@ public final class RoomToOverwrite {
         mostNewBytes = newMostNewBytes;
     }
 
-    /** Rejects new bytes of a file that would leave too little free space. */
+    /** Throws an exception if adding these bytes to a file would leave too little free space. */
     public void requireBeside(final long newBytes) throws DiskFullException {
         final long mostBytes = mostNewBytes.getAsLong();
         if (newBytes > mostBytes) {

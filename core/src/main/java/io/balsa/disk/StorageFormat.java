@@ -12,7 +12,7 @@ public final class StorageFormat {
     /**
      * Checks that this release supports the format of a file.
      *
-     * @throws StorageException if it does not; names the file and both versions
+     * @throws StorageException if it does not; the message names the file and both versions
      */
     public static void check(final Path file, final int found) {
         if (found != VERSION) {

@@ -21,7 +21,7 @@ public record StorageIdentity(long clusterId, int nodeId, long incarnation) {
      * Checks that a file belongs to this node.
      *
      * @param found identity in the file
-     * @throws StorageException if the file belongs to another node; names both
+     * @throws StorageException if the file belongs to another node; the message names both nodes
      */
     public void requireSame(final Path file, final StorageIdentity found) {
         if (!found.equals(this)) {

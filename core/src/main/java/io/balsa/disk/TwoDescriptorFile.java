@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * A file that two threads can sync at the same time. Each thread uses its own descriptor.
  *
  * <p>After a write error, Linux reports the error once to each descriptor that is open at that time. If two syncs used the same descriptor,
- * only the first one to end would report the error. The other one would succeed, although its pages may be lost. So a descriptor has only
- * one sync at a time, and none after a failed one.
+ * only the first one to end would report the error. The other one would succeed, although its pages may be lost. So each descriptor is used
+ * for only one sync at a time, and is not used again after a failed sync.
  *
  * <p>Both descriptors are opened before any data is written, because Linux does not report an earlier write error to a descriptor that is
  * opened afterwards.
@@ -54,7 +54,7 @@ public final class TwoDescriptorFile extends FilterFile {
         }
     }
 
-    /** Returns the word of the file itself, which may not need a write. This class changes only how the file is forced. */
+    /** Returns the word of the wrapped file, which may be updated without a write call. This class changes only how the file is forced. */
     @Override
     public DiskWord word(final long position) throws IOException {
         return file.word(position);

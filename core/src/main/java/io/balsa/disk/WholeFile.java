@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * Replaces the whole content of a file in one step. After a crash or a power cut, the file has either its old or its new content.
+ * Replaces the whole content of a file atomically. After a crash or a power cut, the file has either its old or its new content.
  *
  * <p>Threading: one caller at a time for each file. Errors: see {@link Disk}.
  */
 public final class WholeFile {
-    /** End of the name under which the new content is written. A crash can leave this file; the next replacement deletes it. */
+    /** Suffix of the temporary file for the new content. A crash can leave this file; the next replacement deletes it. */
     public static final String UNFINISHED_SUFFIX = ".tmp";
 
     private WholeFile() {}

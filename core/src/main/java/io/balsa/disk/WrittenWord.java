@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** A word that is changed by a write. All files support this. */
+/** A word that is updated with a write call. All files support this. */
 final class WrittenWord implements DiskWord {
     private final ByteBuffer bytes = ByteBuffer.allocateDirect(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private final DiskFile file;

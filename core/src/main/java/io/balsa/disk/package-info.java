@@ -12,9 +12,9 @@
  * be used ({@link io.balsa.disk.StorageException}, {@link io.balsa.disk.Damage}).
  *
  * <p>Files are written with positional writes. They are read with positional reads or through read-only mappings. Writes do not use
- * mappings, because a store into mapped memory reports a full or broken disk late or not at all. A write reports the error immediately, as
- * an {@link java.io.IOException}. The only exception is {@link io.balsa.disk.DiskWord}: it needs no new disk space, and its value may be
- * lost in a power cut.
+ * mappings, because with mapped memory, a full or broken disk is reported late or not at all. A write reports the error immediately, as an
+ * {@link java.io.IOException}. The only exception is {@link io.balsa.disk.DiskWord}: it needs no new disk space, and its value may be lost
+ * in a power cut.
  */
 @NullMarked
 package io.balsa.disk;

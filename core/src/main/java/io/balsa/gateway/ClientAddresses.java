@@ -14,7 +14,7 @@ import java.util.function.IntPredicate;
  * <p>Threading: the gateway's thread changes them, and any thread reads them.
  */
 final class ClientAddresses {
-    /** The list of the members and the address of the leader share the space for one text. */
+    /** The list of the members and the address of the leader must together fit into one text field. */
     private static final int MAX_LIST_BYTES = ClientFrame.MAX_TEXT_LENGTH * 3 / 4;
 
     private final int nodeId;
@@ -44,7 +44,7 @@ final class ClientAddresses {
         }
     }
 
-    /** Returns a number that changes with {@link #otherMembers}. Only the gateway's thread may call this. */
+    /** Returns a number that changes whenever the result of {@link #otherMembers} changes. Only the gateway's thread may call this. */
     int listVersion() {
         return listVersion;
     }
@@ -62,7 +62,10 @@ final class ClientAddresses {
                 .toList();
     }
 
-    /** Returns the members except this node, as {@code id=host:port,id=host:port}. An unknown address is empty. A very long list is incomplete. */
+    /**
+     * Returns the members except this node, as {@code id=host:port,id=host:port}. An unknown address is empty. A very long list is
+     * truncated.
+     */
     String otherMembers() {
         return otherMembers;
     }

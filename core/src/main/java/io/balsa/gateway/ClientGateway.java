@@ -27,8 +27,8 @@ import java.util.function.IntPredicate;
  * <p>The gateway registers its sockets with a selector that its owner runs. The attachment of each key is a {@code Consumer<SelectionKey>}.
  * The owner must call it if the key is ready.
  *
- * <p>If bytes are not a valid frame, or a frame makes no sense, the gateway counts that and closes the connection. Other connections are
- * not affected. If the ingress ring is full, the gateway stops reading the connections that need room. A client that does not read its
+ * <p>If bytes are not a valid frame, or a frame has invalid content, the gateway counts that and closes the connection. Other connections
+ * are not affected. If the ingress ring is full, the gateway stops reading the connections that need room. A client that does not read its
  * answers is disconnected.
  *
  * <p>Threading: one thread calls {@link #doWork}, the attachments and {@link #close}; it allocates nothing per request.
@@ -107,7 +107,8 @@ public final class ClientGateway implements ClientPort {
 
     @Override
     public int takeIn() {
-        // The first cycle sets the time. Before that, every new connection would seem to have been silent for long.
+        // The first cycle sets the time. Before that, every new connection would seem to have been silent for a long
+        // time.
         return started ? localAcceptor.poll() : 0;
     }
 
@@ -149,7 +150,7 @@ public final class ClientGateway implements ClientPort {
         return counters;
     }
 
-    /** Sends the answers on the egress ring as far as the sockets accept them, then closes the port and every connection. */
+    /** Sends as many answers from the egress ring as the sockets accept, then closes the port and every connection. */
     @Override
     public void close() {
         localAcceptor.close();

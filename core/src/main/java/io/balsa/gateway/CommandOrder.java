@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>After a gap, the node accepts a command only if its acknowledged sequence shows that the client knows the result of every command in
- * the gap. It rejects all others, and the client starts again on a new connection. The node does not close the old one: the client gets
- * the answer to each command that it has already sent there. Otherwise, it would have to send these again. If the node then had no room for
- * the repeated commands, their result would be unknown.
+ * the gap. It rejects all other commands, and the client starts again on a new connection. The node does not close the old connection, so
+ * the client gets an answer to each command that it has already sent. Otherwise, the client would have to send these commands again. If the
+ * node then had no room for the repeated commands, their result would be unknown.
  *
- * <p>Threading: one owner. Allocates if a connection slot is used for the first time.
+ * <p>Threading: one owner. Allocates memory when a connection slot is used for the first time.
  */
 public final class CommandOrder {
     private @Nullable Stream[] streams = new Stream[16];

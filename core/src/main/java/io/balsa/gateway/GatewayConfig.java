@@ -65,7 +65,7 @@ public final class GatewayConfig {
      * @param bindAddress address to listen on; port 0 takes a free port
      * @param clusterId clients of another cluster are rejected
      * @param nodeId id of this node, at least 1
-     * @param gatewayId random number, new at every start, so that the gateway can recognize answers to its earlier run
+     * @param gatewayId random number, new at every start, so that the gateway can recognize answers to requests from before a restart
      */
     public static Builder builder(
             final InetSocketAddress bindAddress, final long clusterId, final int nodeId, final long gatewayId) {
@@ -218,8 +218,8 @@ public final class GatewayConfig {
         }
 
         /**
-         * Sets how much memory the cluster uses for replies that clients have not acknowledged. Beyond that, it evicts the least recently
-         * used session. Default: 256 MiB.
+         * Sets how much memory the cluster uses for replies that clients have not acknowledged. If the replies need more, the cluster
+         * evicts the least recently used session. Default: 256 MiB.
          */
         public Builder maxReplyBytes(final long bytes) {
             maxReplyBytes = bytes;

@@ -29,7 +29,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         GREETING,
         /** The handshake is complete; the client may send requests. */
         OPEN,
-        /** Accepted beyond the limit: the client may only ask for the node's status. */
+        /** Accepted although the connection limit is reached: the client may only ask for the node's status. */
         VISITING,
         /** The last message was sent. The node discards further input until the client has read the message and disconnects. */
         ENDING
@@ -169,7 +169,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return true;
     }
 
-    /** Releases the memory for received bytes, none of which is needed any more. */
+    /** Releases the memory for received bytes. The caller must no longer need any of them. */
     void releaseReceived() {
         if (receiveBuffer.isAttached()) {
             memory.give(receiveBuffer.detach());
@@ -277,14 +277,14 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         }
     }
 
-    /** Records that the client gets a list of the members. Returns false if it has this one already. */
+    /** Records that the client gets a list of the members. Returns false if it already has the current list. */
     boolean noteMemberList(final int version) {
         final boolean isNew = version != listVersion;
         listVersion = version;
         return isNew;
     }
 
-    /** Lets the client ask for the status, within the rest of the time for its hello. */
+    /** Lets the client ask for the status until its hello timeout expires. */
     void visit() {
         state = State.VISITING;
     }
@@ -360,7 +360,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return writePending;
     }
 
-    /** Returns the version of the leadership under which the client was welcomed. */
+    /** Returns the gateway's count of leader changes at the time of the client's handshake. */
     long leadershipVersion() {
         return leadershipVersion;
     }
@@ -371,8 +371,8 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     }
 
     /**
-     * Returns the start of the current timeout. It starts again while the client reads the last messages. Long answers may need more time
-     * in the network. If the node closed the connection too early, the client would request them again, forever.
+     * Returns the start of the current timeout. The timeout restarts while the client reads the last messages. Long answers may need more
+     * time in the network. If the node closed the connection too early, the client would request them again, forever.
      */
     long waitingSinceNs(final long nowNs) {
         if (readsLastMessages) {

@@ -50,15 +50,16 @@ final class GatewayLocalPort implements LocalPort {
 
     @Override
     public @Nullable Link connect(final int sendBytes, final Runnable wakeClient) {
-        // After a fatal error, the node accepts no clients. They leave and try again, until the application closes the
-        // node.
+        // After a fatal error, the node accepts no clients. They disconnect and try again, until the application closes
+        // the node.
         arrived.removeIf(LocalLink::isAbandoned);
         final LocalLink link = LocalLink.create(sendBytes, config.maxResponseBytes(), wakeClient, this::signal);
         final LocalLink nodeSide = link.otherSide();
         arrived.add(nodeSide);
         signal();
-        // Check this after adding the connection. If the port is just closing, either it has removed the connection
-        // from the queue, or this check sees that it is closed.
+        // Check this after adding the connection. The port may be closing right now. Then either the port removes the
+        // connection from the
+        // queue, or this check sees that the port is closed.
         if (closed) {
             arrived.remove(nodeSide);
             return null;

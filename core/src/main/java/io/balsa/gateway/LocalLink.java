@@ -10,7 +10,7 @@ import java.nio.channels.SelectionKey;
  * <p>Threading: one owner for each side.
  */
 final class LocalLink implements Link {
-    /** Least size of a pipe: enough for a batch of several hundred short commands. */
+    /** Minimum size of a pipe: enough for a batch of several hundred short commands. */
     private static final int LEAST_CAPACITY_BYTES = 64 * 1024;
 
     private static final int MOST_CAPACITY_BYTES = 2 << 20;
@@ -73,7 +73,7 @@ final class LocalLink implements Link {
         await();
     }
 
-    /** Wakes the owner once, if one of the operations that it waits for is possible. */
+    /** Requests one wake-up of the owner, as soon as an operation that it waits for is possible. */
     void await() {
         in.awaitBytes();
         if ((interest & SelectionKey.OP_WRITE) != 0) {
@@ -91,7 +91,7 @@ final class LocalLink implements Link {
         return interest & (readable | writable);
     }
 
-    /** Returns whether the other side has closed the connection. Bytes from it may be left. */
+    /** Returns whether the other side has closed the connection. There may still be unread bytes from it. */
     boolean isAbandoned() {
         return in.hasEnded();
     }

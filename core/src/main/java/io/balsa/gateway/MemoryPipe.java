@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <pre>
  *   0          readPosition             writePosition    capacity
- *   |  free     |  written, not read     |  free          |          positions only rise; their remainder is the place
+ *   |  free     |  written, not read     |  free          |          positions only grow; offset = position % capacity
  * </pre>
  *
  * <p>Threading: one thread writes and ends the stream, one reads. A position is published after its bytes were copied. Before a side waits,

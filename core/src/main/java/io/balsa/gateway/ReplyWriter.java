@@ -117,8 +117,9 @@ final class ReplyWriter {
             final int bodyLength) {
         final int headLength = ClientFrame.HEAD_LENGTH + CommandReplyEncoder.BLOCK_LENGTH;
         if (headLength + bodyLength > largestFrame) {
-            // The limit in the log is higher than that of this node. The client would treat the long frame as damaged
-            // and repeat the command forever.
+            // The limit in the log is higher than this node's own limit. The client would treat the long frame as
+            // damaged and repeat the
+            // command forever.
             commandReply(connection, sessionId, sequence, ResponseStatus.RESPONSE_TOO_LARGE.code(), body, offset, 0);
             return;
         }
@@ -186,7 +187,7 @@ final class ReplyWriter {
 
     /**
      * Sends the members if they have changed since the client got them. The client may need them when this node fails. The list is sent in
-     * a Pong. Clients of the first release ignore the body of a Pong, but close the connection at an unknown message.
+     * a Pong. Clients of the first release ignore the body of a Pong, but would close the connection if they received an unknown message.
      */
     void changedMembers(final GatewayConnection connection) {
         if (connection.noteMemberList(addresses.listVersion())) {

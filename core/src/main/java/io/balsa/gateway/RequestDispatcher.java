@@ -42,7 +42,7 @@ final class RequestDispatcher {
         TAKEN,
         /** There is no room at the moment: pass the same message again later. */
         BLOCKED,
-        /** The message makes no sense: close the connection. */
+        /** The message is invalid: close the connection. */
         BAD
     }
 
@@ -236,7 +236,7 @@ final class RequestDispatcher {
                         + config.connectionBufferBytes() + ", nodeId=" + config.nodeId() + "; send less at a time");
     }
 
-    /** Rejects a client beyond the connection limit as soon as it requests more than the status. */
+    /** Rejects a client that exceeds the connection limit, as soon as it requests anything other than the status. */
     Verdict refuseBeyondLimit(final GatewayConnection connection) {
         return refuse(
                 connection,

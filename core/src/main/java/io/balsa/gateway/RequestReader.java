@@ -155,7 +155,7 @@ final class RequestReader implements GatewayConnection.Events {
         connection.pauseReading();
     }
 
-    /** Closes the connection. Only a client that was welcomed and sent too long a frame gets an answer with the reason. */
+    /** Closes the connection. The client is told the reason only if it has completed the handshake, and its frame is too long. */
     private void onBadFrame(final GatewayConnection connection, final int fault) {
         counters.onBadFrame();
         if (fault == ReceiveBuffer.OVERSIZED && connection.state() == GatewayConnection.State.OPEN) {

@@ -98,13 +98,16 @@ final class KvAccess {
         return !name.isEmpty() && rights.users().containsKey(name);
     }
 
-    /** Returns the user with a token, or null if the token is not valid. */
+    /** Returns the user that a token belongs to, or null if the token is not valid. */
     @Nullable
     String userOf(final byte[] token, final long nowMs) {
         return tokens.userOf(token, nowMs);
     }
 
-    /** Checks a token or a certified user for the administration of the cluster. Only users that may do everything may also administer it. */
+    /**
+     * Checks whether a client may administer the cluster. The client is identified by a token or by its certificate. It needs the role
+     * root.
+     */
     void checkAdministrator(final String certified, final byte[] token, final long nowMs) {
         if (!rights.isEnabled()) {
             return;
@@ -135,7 +138,7 @@ final class KvAccess {
         reads.answer(response, KvStatus.OK);
     }
 
-    /** Answers with the salt of a user. An unknown user also has one, so that the response does not say which users exist. */
+    /** Answers with the salt of a user. An unknown user also gets a salt, so that the response does not say which users exist. */
     void salt(final ResponseWriter response) {
         final byte[] name = value();
         final KvRights.User user = rights.users().get(new String(name, UTF_8));

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: stateless.
  */
 public final class KvAlarmLayout {
-    /** Maximum number of alarms. The store rejects a further one with {@link KvStatus#TOO_MANY_OPERATIONS}. */
+    /** Maximum number of alarms. The store rejects any further alarm with {@link KvStatus#TOO_MANY_OPERATIONS}. */
     public static final int MOST = 64;
 
     private KvAlarmLayout() {}

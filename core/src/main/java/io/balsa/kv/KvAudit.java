@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A store that reports which user changes a key, for {@link io.balsa.backup.LogHistory}. It looks at the key after each command. So it also
- * reports transactions and leases, and never a command that was rejected or repeated.
+ * reports changes by transactions and by leases. It never reports a command that was rejected or repeated.
  *
  * <p>Threading: one thread.
  */

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isDelete whether the key was deleted
  * @param record the key after the change. After a delete, it has only the key and the revision of the delete
- * @param previous the key before the change; null if it did not exist, was not requested, or is no longer in the history. Also null if the
- *     previous values of the whole transaction need more than a sixteenth of the heap
+ * @param previous the key before the change; null if it did not exist, was not requested, or is no longer in the history. It is also null
+ *     if the previous values of the whole transaction need more than a sixteenth of the heap
  */
 public record KvChange(
         boolean isDelete, KvRecord record, @Nullable KvRecord previous) {

@@ -43,7 +43,7 @@ final class KvChangeFeed {
         response.length(used);
     }
 
-    /** Adds whole revisions until one does not fit. If even the first change does not fit, a part of it is kept. */
+    /** Adds whole revisions until one does not fit. If even the first revision does not fit, only a part of it is added. */
     private void collect(final KvItem request) {
         final long firstRevision = request.number();
         long revision = firstRevision;
@@ -80,7 +80,7 @@ final class KvChangeFeed {
         KvChanges.putNext(buffer, Math.max(firstRevision, store.revision() + 1), 0);
     }
 
-    /** Adds the current change. Returns false if it does not fit. The first change always fits, perhaps without the end of its values. */
+    /** Adds the current change. Returns false if it does not fit. The first change is always added, but its values may be truncated. */
     private boolean add(final boolean withPrevious) {
         final boolean isDelete = cursor.isDelete();
         final boolean hasPrevious = withPrevious && cursor.hasBefore();

@@ -6,7 +6,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads changes in whole revisions and with whole values, even if one of them needs several responses.
+ * Reads changes, and returns only whole revisions with whole values. A revision or a value may need several responses.
  *
  * <p>Threading: one thread.
  */
@@ -58,7 +58,7 @@ final class KvChangeReader {
         }
     }
 
-    /** Reads changes up to a revision. The later ones will be read with their previous records. */
+    /** Reads changes up to a revision. Later changes will be read with their previous records. */
     private KvChanges readWithoutPrevious(final KvRange range, final long fromRevision, final long lastRevision) {
         final KvChanges found = read(range, fromRevision, false);
         return new KvChanges(

@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A part of the changes since some revision.
  *
- * <p>It ends at the end of a revision, unless a single revision needs several responses. {@link #next} returns the request for the
+ * <p>A part ends at the end of a revision, unless a single revision needs several responses. {@link #next} returns the request for the
  * following part, even if there are no changes yet.
  *
  * <pre>

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A write is applied exactly once, or its outcome is reported as unknown. A read returns the effect of every write that was
  * acknowledged before the read started.
  *
- * <p>Threading: any thread; calls block. Ownership: arrays are copied. Errors: those of {@link BalsaClient#command} and
- * {@link BalsaClient#query}; and {@link KvException} when the store rejects the request.
+ * <p>Threading: any thread; calls block. Ownership: arrays are copied. Errors: the same as for {@link BalsaClient#command} and
+ * {@link BalsaClient#query}, and {@link KvException} when the store rejects the request.
  */
 public final class KvClient implements AutoCloseable {
     private static final byte[] NONE = new byte[0];
@@ -81,8 +81,8 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Returns a client that reads in another way: for example, {@code client.reading(ReadMode.LOCAL).get(key)}. It uses the connection of this
-     * client, so closing one of them closes both.
+     * Returns a client with a different read mode: for example, {@code client.reading(ReadMode.LOCAL).get(key)}. The new client shares the
+     * connection of this client, so closing either one closes both.
      */
     public KvClient reading(final ReadMode newMode) {
         return new KvClient(commands, readers, newMode, connection);
@@ -94,7 +94,7 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Removes a key, whatever its value is. Do not release a lock this way: another client may hold it by now. Use
+     * Removes a key, regardless of its value. Do not release a lock this way: another client may hold it by now. Use
      * {@link #compareAndDelete(byte[], byte[])} instead.
      */
     public KvWrite delete(final byte[] key) {
@@ -261,7 +261,10 @@ public final class KvClient implements AutoCloseable {
         } while (after != null && (limit == 0 || seen < limit));
     }
 
-    /** Reads the records of a range, also at an earlier revision. Needs several requests if the records do not fit into one response. */
+    /**
+     * Reads the records of a range, at the newest revision or an earlier one. Needs several requests if the records do not fit into one
+     * response.
+     */
     public KvRecords read(final KvRead read) {
         return KvPagedRead.run(read, queries);
     }
@@ -309,9 +312,10 @@ public final class KvClient implements AutoCloseable {
         return connection.hub(readers).watch(range, startHistory() + 1, true, watcher);
     }
 
-    /** Makes the store keep history if it keeps none. Returns the newest revision, after which all changes are kept. */
+    /** Turns on the store's history if it is off. Returns the newest revision. All changes after that revision are kept. */
     private long startHistory() {
-        // A node that is behind may not know yet that there is history. Its limits would then be replaced.
+        // A node that is behind may not know yet that there is history. This client would then overwrite the existing
+        // limits.
         final KvState state = reading(ReadMode.LINEARIZABLE).state();
         if (state.limits().keepSomething()) {
             return state.revision();
@@ -382,15 +386,18 @@ public final class KvClient implements AutoCloseable {
         return KvLock.take(this, name, value, ttl, maxWait);
     }
 
-    /** Returns the key of the client that holds a lock, with its value; or null. Its create revision is the fencing token. */
+    /**
+     * Returns the key and the value of the client that holds a lock, or null if the lock is free. The key's create revision is the fencing
+     * token.
+     */
     public @Nullable KvRecord holder(final String name) {
         final List<KvRecord> oldest = read(new KvLockKeys(name).holder()).records();
         return oldest.isEmpty() ? null : oldest.get(0);
     }
 
     /**
-     * Logs a user in. The returned client sends all requests with the rights of this user. It uses the connection of this client, so closing one
-     * of them closes both.
+     * Logs a user in. The returned client sends all requests with the rights of this user. It shares the connection of this client, so
+     * closing either one closes both.
      *
      * @throws KvException with {@link KvStatus#WRONG_PASSWORD} if there is no such user, or the password is wrong
      */

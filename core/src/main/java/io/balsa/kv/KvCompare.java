@@ -3,12 +3,12 @@ package io.balsa.kv;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A condition of a transaction: compares a property of a key with an expected one. For a range, all its keys must fulfil the condition.
+ * A condition of a transaction: compares a property of a key with an expected value. For a range, all its keys must fulfil the condition.
  *
- * <p>If there is no such key, its numbers are 0, and a comparison of its value is always false.
+ * <p>If there is no such key, its numeric properties are 0, and a comparison of its value is always false.
  */
 public final class KvCompare {
-    /** How a property must relate to the expected one. The codes are part of the protocol, in the order of the constants. */
+    /** How a property must relate to the expected value. The order of the constants is part of the protocol. */
     public enum Relation {
         /** Equal. */
         EQUAL,
@@ -20,7 +20,7 @@ public final class KvCompare {
         NOT_EQUAL
     }
 
-    /** What is compared. The codes are part of the protocol, in the order of the constants. */
+    /** The property to compare. The order of the constants is part of the protocol. */
     public enum Property {
         /** The number of changes since the key was created, 0 if it does not exist. */
         CHANGE_COUNT,
@@ -55,7 +55,7 @@ public final class KvCompare {
         this.value = value;
     }
 
-    /** Compares a number of each key in a range. */
+    /** Compares a numeric property of each key in a range. */
     public static KvCompare number(
             final KvRange range, final Property property, final Relation relation, final long expected) {
         if (property == Property.VALUE) {
@@ -69,17 +69,17 @@ public final class KvCompare {
         return new KvCompare(range, Property.VALUE, relation, 0, expected);
     }
 
-    /** Holds if the key exists. */
+    /** Returns a condition that is true if the key exists. */
     public static KvCompare exists(final byte[] key) {
         return number(KvRange.key(key), Property.CHANGE_COUNT, Relation.GREATER, 0);
     }
 
-    /** Holds if the key does not exist. */
+    /** Returns a condition that is true if the key does not exist. */
     public static KvCompare isMissing(final byte[] key) {
         return unchanged(key, 0);
     }
 
-    /** Holds if the last change of the key was at this revision. 0 means that the key does not exist. */
+    /** Returns a condition that is true if the last change of the key was at this revision. 0 means that the key does not exist. */
     public static KvCompare unchanged(final byte[] key, final long modRevision) {
         return number(KvRange.key(key), Property.MOD_REVISION, Relation.EQUAL, modRevision);
     }

@@ -22,7 +22,9 @@ final class KvConditions {
                 });
     }
 
-    /** Returns whether a condition holds if there is no key: all numbers are 0, and no value is as expected. */
+    /**
+     * Returns whether a condition holds if there is no key: all numeric properties are then 0, and every comparison of the value is false.
+     */
     static boolean holdsWithoutKey(final KvItem condition) {
         return property(condition) != KvCompare.Property.VALUE
                 && isRelated(condition, Long.compare(0, condition.number()));

@@ -23,7 +23,7 @@ final class KvConnection implements AutoCloseable {
         this.connection = connection;
     }
 
-    /** Returns the hub of a user. {@code readers} are the user's ways to read. */
+    /** Returns the hub of a user. {@code readers} returns the user's query function for each read mode. */
     synchronized KvWatchHub hub(final Function<ReadMode, UnaryOperator<byte[]>> readers) {
         return hubs.computeIfAbsent(readers, user -> new KvWatchHub(user.apply(ReadMode.LOCAL), MOST_PAUSE_MS));
     }

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether several ranges together contain another one. Threading: stateless. */
+/** Decides whether several ranges together cover a given range. Threading: stateless. */
 final class KvCoverage {
     private KvCoverage() {}
 

@@ -2,7 +2,7 @@ package io.balsa.kv;
 
 import java.util.Arrays;
 
-/** The decisions of a transaction and its nested ones, in the order in which they are executed. Threading: one owner. */
+/** Records which branch a transaction and each of its nested transactions takes, in the order of execution. Threading: one owner. */
 final class KvDecisions {
     private boolean[] decisions = new boolean[16];
     private int count;

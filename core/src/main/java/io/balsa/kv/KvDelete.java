@@ -9,8 +9,8 @@ import org.agrona.MutableDirectBuffer;
  */
 public final class KvDelete implements KvOperation {
     /**
-     * Maximum number of keys that the ranges of one transaction may delete. More would block all nodes for so long that the leader loses its
-     * role. To delete more keys, use several transactions.
+     * Maximum number of keys that the ranges of one transaction may delete. Deleting more would block all nodes for so long that the leader
+     * would lose its role. To delete more keys, use several transactions.
      */
     public static final int MAX_KEYS = 50_000;
 
@@ -26,7 +26,7 @@ public final class KvDelete implements KvOperation {
         return new KvDelete(range);
     }
 
-    /** Returns the deleted records with the result. */
+    /** Makes the result include the deleted records. */
     public KvDelete withPrevious() {
         flags |= KvItemLayout.WITH_PREVIOUS;
         return this;

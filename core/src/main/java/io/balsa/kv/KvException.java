@@ -1,6 +1,6 @@
 package io.balsa.kv;
 
-/** Thrown when the store rejects a request, which then changed nothing, or when its response cannot be used. */
+/** Thrown when the store rejects a request, or when its response cannot be used. A rejected request has changed nothing. */
 public final class KvException extends RuntimeException {
     private final KvStatus status;
     private final long revision;

@@ -11,7 +11,7 @@ import java.util.Properties;
  * started.
  */
 public interface KvGateway {
-    /** Returns the first part of the keys of its settings, with the dot at the end. */
+    /** Returns the prefix of the gateway's setting keys, including the final dot. */
     String settingsPrefix();
 
     /**
@@ -26,7 +26,7 @@ public interface KvGateway {
     /**
      * Opens the port of the gateway.
      *
-     * @param store the state machine of the node, which tells about new revisions
+     * @param store the state machine of the node, which reports new revisions
      * @param settings the settings of the gateway
      * @return closes the gateway; called before the node is closed
      * @throws IllegalArgumentException if a setting is unknown or out of range, or the port cannot be opened; the message names it

@@ -22,7 +22,7 @@ public final class KvGateways implements AutoCloseable {
     private final List<AutoCloseable> running = new ArrayList<>();
 
     /**
-     * Finds the gateways. Removes their settings from those of the node, and adds what they need.
+     * Finds the gateways. Removes their settings from the node's settings, and adds the node settings that they need.
      *
      * @throws IllegalArgumentException if a setting of a gateway is wrong, or the gateway is not installed; the message names the setting
      */
@@ -58,7 +58,7 @@ public final class KvGateways implements AutoCloseable {
     /**
      * Starts the gateways of a node.
      *
-     * @throws IllegalArgumentException if one cannot start, or if the node is a witness and has settings for any
+     * @throws IllegalArgumentException if a gateway cannot start, or if the node is a witness and has settings for a gateway
      */
     public void start(final RaftNode node, final KvStateMachine store) {
         if (!settings.isEmpty() && node.config().isOn(NodeSetting.WITNESS)) {

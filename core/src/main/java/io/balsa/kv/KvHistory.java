@@ -19,7 +19,7 @@ public final class KvHistory {
     private KvHistory() {}
 
     /**
-     * Encodes the command that forgets all changes before a revision. {@link KvResponses#revision} decodes its response.
+     * Encodes the command that discards all changes before a revision. {@link KvResponses#revision} decodes its response.
      *
      * @param toRevision oldest revision that can still be read afterwards
      */

@@ -18,8 +18,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   LEASES         0           id to continue after          id, time to live and remaining time of each
  * </pre>
  *
- * <p>All numbers have eight bytes and are little endian. Times are in milliseconds. {@link KvResultLayout} defines the header of responses. Its
- * field {@code is then} is 1 if there are more keys or leases than fit.
+ * <p>All numbers have eight bytes and are little endian. Times are in milliseconds. {@link KvResultLayout} defines the header of responses.
+ * Its field {@code is then} is 1 if not all keys or leases fit into the response.
  *
  * <p>Threading: stateless.
  */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Leases are paused while the cluster has no leader, because no client can renew them then. To detect this, a timer (the <em>pulse</em>)
  * expires each second while there are leases. If the pulse is late, all leases are extended by the delay, which is called <em>lost
- * time</em>. The same happens if the clock of a new leader is ahead of the previous one.
+ * time</em>. The same happens if the clock of a new leader is ahead of the previous leader's clock.
  *
  * <p>There may be very many leases, so only the total lost time is updated at that moment. When the timer of a lease expires, the lease is
  * extended by the time that was lost since its last renewal.
@@ -35,8 +35,8 @@ final class KvLeases {
     /** If the pulse is at least this late, the leases are extended by the delay. */
     private static final long LATE_MS = 500;
     /**
-     * Maximum number of keys that are deleted at once when a lease ends. The others follow in the next milliseconds. In between, the node answers
-     * its members. Otherwise, the leader could lose its role.
+     * Maximum number of keys that are deleted at once when a lease ends. The other keys are deleted in the next milliseconds. In between,
+     * the node answers the other members. Otherwise, the leader could lose its role.
      */
     private static final int KEYS_AT_ONCE = 10_000;
     /** Key of the lost time in milliseconds, which is stored as the version of the entry. */

@@ -108,7 +108,7 @@ public final class KvLock implements AutoCloseable {
         return token;
     }
 
-    /** Returns the key that stands for this holder. Its create revision is the {@link #token}. */
+    /** Returns the key that represents this holder. Its create revision is the {@link #token}. */
     public byte[] key() {
         return key.from().clone();
     }
@@ -118,7 +118,9 @@ public final class KvLock implements AutoCloseable {
         return KvCompare.number(key, KvCompare.Property.CREATE_REVISION, KvCompare.Relation.EQUAL, token);
     }
 
-    /** Returns whether the lock is lost for certain. If this is false, the lock may still be lost, and the client has not noticed it yet. */
+    /**
+     * Returns whether the lock is known to be lost. If this is false, the lock may still be lost, and the client has not noticed it yet.
+     */
     public boolean isLost() {
         return renewal.isLost();
     }

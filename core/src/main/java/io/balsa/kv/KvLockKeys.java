@@ -6,20 +6,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Arrays;
 
 /**
- * The keys of a lock or an election. Each client has one, and the client with the oldest key holds the lock. The client libraries of etcd use the
- * same keys, so clients of both kinds can wait for one lock.
+ * The keys of a lock or an election. Each client has one key, and the client with the oldest key holds the lock. The client libraries of
+ * etcd use the same keys, so clients of both kinds can wait for one lock.
  *
  * <p>Threading: immutable.
  */
 public final class KvLockKeys {
     private final KvRange range;
 
-    /** Creates the description for the lock with a name. */
+    /** Creates the keys of the lock with the given name. */
     public KvLockKeys(final byte[] name) {
         range = KvRange.prefix(join(name, "/"));
     }
 
-    /** Creates the description for the lock with a name, given as text. */
+    /** Creates the keys of the lock with the given name, which is text. */
     public KvLockKeys(final String name) {
         this(name.getBytes(UTF_8));
     }

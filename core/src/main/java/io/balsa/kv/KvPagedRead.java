@@ -8,8 +8,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all records of a {@link KvRead}, even if they need several responses. All parts are read at the same revision, so the result shows one
- * moment.
+ * Reads all records of a {@link KvRead}, even if they need several responses. All parts are read at the same revision, so the result is
+ * consistent.
  *
  * <p>This class only creates the queries. The caller sends them, synchronously or asynchronously. It passes each response to
  * {@link #onResponse}, until {@link #nextQuery} returns null.
@@ -22,7 +22,7 @@ public final class KvPagedRead {
 
     private final KvRead read;
     private final List<KvRecord> records = new ArrayList<>();
-    /** Revision of all parts; 0 until the first response, for a read of the newest one. */
+    /** Revision of all parts. For a read of the newest revision, it is 0 until the first response. */
     private long revision;
 
     private @Nullable KvRecords first;
@@ -127,8 +127,8 @@ public final class KvPagedRead {
     }
 
     /**
-     * Adds the next bytes of the last value. The value stays truncated if one transaction has both set and replaced it, because no revision
-     * has this value.
+     * Adds the next bytes of the last value. If one transaction has both set and replaced the value, no revision contains it. The value
+     * then stays truncated.
      */
     private void addToValue(final List<KvRecord> same) {
         final int last = records.size() - 1;

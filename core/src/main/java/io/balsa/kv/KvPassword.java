@@ -9,8 +9,8 @@ import javax.crypto.spec.PBEKeySpec;
 /**
  * The data with which the store checks a password. It does not contain the password itself.
  *
- * <p>A client derives a key from the password, which takes long on purpose, and sends this key. The store only computes a short hash of it. So
- * a login costs the nodes almost nothing. As with a password itself, the connection must be encrypted.
+ * <p>A client derives a key from the password, which is slow on purpose, and sends this key. The store only computes a short hash of it. So
+ * a login costs the nodes almost nothing. The key is as secret as the password, so the connection must be encrypted.
  *
  * <p>Ownership: the arrays must not change.
  *

@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Finds out which keys a request reads and writes, and whether a user may do this.
  *
- * <p>A transaction needs the rights for all its operations, even for those that its conditions exclude. Otherwise, a user could learn about
+ * <p>A transaction needs the rights for all its operations, even for operations that are not executed. Otherwise, a user could learn about
  * keys from the refusal.
  *
  * <p>Threading: the state machine's thread.
@@ -83,8 +83,8 @@ final class KvPermits {
     }
 
     /**
-     * Returns whether a user may read or write all keys of a lease. There may be very many, and each put with the lease needs this. So the check
-     * skips all keys that the same permission covers.
+     * Returns whether a user may read or write all keys of a lease. There may be very many keys, and each put with the lease needs this
+     * check. So the check skips all keys that the same permission covers.
      */
     private boolean ownsLease(final KvRights rights, final String user, final long leaseId, final boolean isWrite) {
         int length = leaseId == 0 ? 0 : store.leases().nextKey(leaseId, key, 0);

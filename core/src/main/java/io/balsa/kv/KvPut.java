@@ -43,7 +43,7 @@ public final class KvPut implements KvOperation {
         return this;
     }
 
-    /** Returns the previous record with the result. */
+    /** Makes the result include the previous record. */
     public KvPut withPrevious() {
         flags |= KvItemLayout.WITH_PREVIOUS;
         return this;

@@ -5,10 +5,10 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Reads the records of a range, alone as a query or within a transaction.
+ * Reads the records of a range, either as a query of its own or within a transaction.
  *
- * <p>A response contains as many records as fit. If {@link KvRecords#isCut} is true, continue with the same read at
- * {@link #revision} {@link KvRecords#revision} and {@link #after} the last key. All parts then show the same moment.
+ * <p>A response contains as many records as fit. If {@link KvRecords#isCut} is true, continue with the same read at {@link #revision}
+ * {@link KvRecords#revision} and {@link #after} the last key. All parts then show the same revision.
  *
  * <p>Threading: one thread until it is encoded. Ownership: arrays are not copied and must not change.
  */
@@ -45,7 +45,7 @@ public final class KvRead implements KvOperation {
         return this;
     }
 
-    /** Returns at most this many records. 0, the default, means no limit. */
+    /** Limits the result to this many records. 0, the default, means no limit. */
     public KvRead limit(final long records) {
         options[LIMIT] = records;
         return this;
@@ -83,13 +83,13 @@ public final class KvRead implements KvOperation {
         return this;
     }
 
-    /** Continues after a key that an earlier response with the same order and revision contained. */
+    /** Continues after a key from an earlier response. The earlier read must have had the same order and revision. */
     public KvRead after(final byte[] key) {
         after = key;
         return this;
     }
 
-    /** Returns the values from this offset on, for a value that is larger than a response. */
+    /** Skips the bytes of each value before this offset. Use it to read a value that is larger than a response. */
     public KvRead valueFrom(final int offset) {
         options[VALUE_OFFSET] = offset;
         return this;

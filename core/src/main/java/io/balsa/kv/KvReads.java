@@ -40,7 +40,7 @@ final class KvReads {
         KvResultWriter.answer(response, status, isCompacted ? store.compactedRevision() : store.revision());
     }
 
-    /** Executes a read, which must be possible, and writes its result. */
+    /** Executes a read that has passed {@link #check}, and writes its result. */
     void run(final KvItem read, final KvResultWriter results) {
         store.show(cursor, read.number() > 0 ? read.number() : Long.MAX_VALUE);
         results.beginResult(KvItemLayout.READ);

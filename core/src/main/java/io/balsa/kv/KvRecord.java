@@ -10,7 +10,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Ownership: the caller owns the arrays.
  *
- * @param value the value; empty if only keys were requested; only the first bytes if a response is too small for the whole value
+ * @param value the value; empty if only keys were requested. It is truncated if it does not fit into a response
  * @param valueLength length of the whole value in bytes
  * @param createRevision revision that created the key
  * @param modRevision revision of the last change

@@ -8,11 +8,11 @@ import org.agrona.DirectBuffer;
  * The result of a put, a delete or a read.
  *
  * @param revision newest revision directly after the operation
- * @param count for a read, the number of keys in the range, whatever its limit and bounds, or 0 if the read continues after a key; for a delete,
- *     the number of deleted keys
- * @param hasMore whether the limit of the read has omitted records
- * @param isCut whether the response had no space for all records. To get the others, read again after the last key, see {@link KvRead}. To
- *     get the previous records of a transaction, read at the revision before it
+ * @param count for a delete, the number of deleted keys. For a read, the number of keys in the range, regardless of the read's limit and
+ *     bounds; 0 if the read continues after a key
+ * @param hasMore whether records were omitted because of the read's limit
+ * @param isCut whether the response had no space for all records. To get the remaining records, read again after the last key, see
+ *     {@link KvRead}. To get the previous records of a transaction, read at the revision before it
  * @param records the records that were read; for a put or a delete, the previous ones if they were requested
  */
 public record KvRecords(long revision, long count, boolean hasMore, boolean isCut, List<KvRecord> records)

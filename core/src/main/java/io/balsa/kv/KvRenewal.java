@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Creates a lease and renews it in the background until it is closed. Then the lease ends, and its keys are deleted.
  *
- * <p>Threading: any thread. A thread of its own renews the lease.
+ * <p>Threading: any thread. A separate thread renews the lease.
  */
 public final class KvRenewal implements AutoCloseable {
     /** The lease is renewed after this fraction of its time to live, so two renewals may fail. */

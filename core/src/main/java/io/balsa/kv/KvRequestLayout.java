@@ -53,11 +53,11 @@ public final class KvRequestLayout {
     public static final int FORMAT = 1;
     /** Newest version of the store's commands; see {@link io.balsa.statemachine.StateMachine#commandVersion}. */
     public static final int COMMAND_VERSION = 4;
-    /** First version of the commands in which changes have revisions. */
+    /** First command version in which changes have revisions. */
     static final int REVISIONS_SINCE = 2;
-    /** First version of the commands in which the user of a session has rights. */
+    /** First command version in which the user of a session has rights. */
     static final int SESSION_USERS_SINCE = 3;
-    /** First version of the commands in which clients can raise alarms. */
+    /** First command version in which clients can raise alarms. */
     static final int ALARMS_SINCE = 4;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
@@ -100,7 +100,7 @@ public final class KvRequestLayout {
     public static final int GET = 16;
     /** Reads the entries whose keys begin with a prefix, in key order. */
     public static final int SCAN = 17;
-    /** Reads the records of a range, also at an earlier revision. */
+    /** Reads the records of a range, at the newest revision or an earlier one. */
     public static final int READ = 18;
     /** Returns the size and the revisions of the store. */
     public static final int STATE = 19;
@@ -122,7 +122,7 @@ public final class KvRequestLayout {
     public static final int DISARM_ALARM = 27;
     /** Returns the members with an alarm. */
     public static final int ALARMS = 28;
-    /** Returns the user of the request without its password, and its roles. */
+    /** Returns the user of the request and that user's roles, but not the password. */
     public static final int OWN_RIGHTS = 29;
 
     /** Bit in the argument of {@link #SCAN} that omits the values. */

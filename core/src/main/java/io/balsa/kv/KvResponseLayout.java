@@ -38,7 +38,7 @@ import org.agrona.MutableDirectBuffer;
  *
  * <ul>
  *   <li>{@code version}: a log index (int64); 0 means "no such key".
- *   <li>{@code value length}: length of the complete value in bytes. After a command, that of the new value.
+ *   <li>{@code value length}: length of the complete value in bytes. After a command, it is the length of the new value.
  *   <li>{@code more}: 1 if there are further entries. To get them, scan again after the last key.
  *   <li>{@code value held}: 0 if the entry has no value here. Either only keys were requested, or the entry is too large for a
  *       response. In the second case, use GET to read the value.
@@ -53,11 +53,11 @@ public final class KvResponseLayout {
     public static final int FORMAT = 1;
     /** Length of a command's response in bytes. */
     public static final int COMMAND_LENGTH = 24;
-    /** Number of bytes before the value in the response to a GET, and before the entries in that to a SCAN. */
+    /** Number of bytes before the value in the response to a GET, and before the entries in the response to a SCAN. */
     public static final int HEADER_LENGTH = 16;
     /** Number of bytes before the key in an entry. */
     public static final int ENTRY_HEADER_LENGTH = 16;
-    /** Minimum capacity for responses: an entry with the longest key fits without its value. */
+    /** Minimum capacity for responses. It is enough for an entry with the longest key and no value. */
     public static final int MIN_CAPACITY = HEADER_LENGTH + ENTRY_HEADER_LENGTH + KvRequestLayout.MAX_KEY_LENGTH;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -147,7 +147,7 @@ public final class KvResponseLayout {
         return buffer.getInt(offset + COUNT_OFFSET, ORDER);
     }
 
-    /** Returns whether there are more entries than those in the response to a SCAN. */
+    /** Returns whether more entries exist after the last one in the response to a SCAN. */
     public static boolean hasMore(final DirectBuffer buffer, final int offset) {
         return buffer.getShort(offset + MORE_OFFSET, ORDER) != 0;
     }

@@ -33,7 +33,7 @@ public final class KvResponses {
     /**
      * Returns the status of a response.
      *
-     * @throws KvException if the response is not one of the store
+     * @throws KvException if the response does not come from the store
      */
     static KvStatus status(final DirectBuffer response, final int leastLength) {
         if (response.capacity() < leastLength || KvResponseLayout.format(response, 0) != KvResponseLayout.FORMAT) {

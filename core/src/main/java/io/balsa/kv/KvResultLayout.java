@@ -32,7 +32,8 @@ import org.agrona.MutableDirectBuffer;
  *
  * <ul>
  *   <li>{@code revision}: newest revision at the end of the transaction, or directly after the operation.
- *   <li>{@code count}: for a read, all keys of the range, or 0 if it continues after a key; for a delete, the deleted ones.
+ *   <li>{@code count}: for a delete, the number of deleted keys. For a read, the number of keys in the range, or 0 if it continues after a
+ *       key.
  *   <li>{@code held}: number of value bytes in the response. It is less than {@code value length} if the value does not fit.
  * </ul>
  *
@@ -45,7 +46,7 @@ final class KvResultLayout {
     static final int RESULT_HEADER_LENGTH = 32;
     static final int RECORD_HEADER_LENGTH = 48;
 
-    /** The limit of the read has omitted records. */
+    /** Records were omitted because of the read's limit. */
     static final int HAS_MORE = 1;
     /** The response had no space for all records. */
     static final int IS_CUT = 2;

@@ -6,14 +6,14 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Writes results in the layout of {@link KvResultLayout}. It keeps space for the headers of all results, so a response is never too long:
- * records that do not fit are omitted.
+ * Writes results in the layout of {@link KvResultLayout}. It reserves space for the headers of all results, so a response is never too
+ * long: records that do not fit are omitted.
  *
  * <p>Threading: the state machine's thread. Ownership: the response is borrowed until {@link #finish}.
  */
 final class KvResultWriter {
     private MutableDirectBuffer buffer = new UnsafeBuffer(0, 0);
-    /** Number of bytes that may be used, without the headers of the results that follow. */
+    /** Number of bytes that may be used, not counting the space reserved for the headers of later results. */
     private int limit;
 
     private int used;
@@ -24,7 +24,7 @@ final class KvResultWriter {
     /**
      * Begins a response.
      *
-     * @param resultCount number of results, with those of nested transactions
+     * @param resultCount number of results, including the results of nested transactions
      * @return false if not even the headers fit
      */
     boolean begin(final ResponseWriter target, final int resultCount) {

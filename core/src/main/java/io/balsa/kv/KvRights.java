@@ -57,7 +57,9 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
         return new KvRights(isEnabled, changed, roles);
     }
 
-    /** Returns these rights with a new or changed role. If the permissions are null, removes the role, also from its users. */
+    /**
+     * Returns these rights with a new or changed role. If the permissions are null, deletes the role, and also removes it from its users.
+     */
     public KvRights withRole(final String name, final @Nullable List<Permission> permissions) {
         final Map<String, List<Permission>> changed = new TreeMap<>(roles);
         if (permissions != null) {
@@ -79,7 +81,7 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
         return new KvRights(enable, users, roles);
     }
 
-    /** Returns only a user without its password, and its roles. */
+    /** Returns only one user and that user's roles, without the password. */
     KvRights of(final String userName) {
         final User user = users.get(userName);
         if (user == null) {
@@ -97,7 +99,7 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
     }
 
     /**
-     * Returns whether a user may read or write all keys of a range. Several permissions together can allow it.
+     * Returns whether a user may read or write all keys of a range. The range may be covered by several permissions together.
      *
      * @param isWrite true to write, false to read
      */
@@ -110,8 +112,8 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
     }
 
     /**
-     * Returns the end of the range that starts at a given key and that a user may read or write. The result is empty if there is no upper
-     * bound, and null if the given key is not permitted.
+     * Returns how far a user may read or write, starting at a given key: the end of the permitted range. The result is empty if there is no
+     * upper bound, and null if the given key is not permitted.
      */
     byte @Nullable [] allowedTo(final String userName, final byte[] key, final boolean isWrite) {
         final User user = users.get(userName);

@@ -1,6 +1,6 @@
 package io.balsa.kv;
 
-/** The property by which a read sorts its records. The codes are part of the protocol, in the order of the constants. */
+/** The property by which a read sorts its records. The order of the constants is part of the protocol. */
 public enum KvSort {
     /** The key. */
     KEY,

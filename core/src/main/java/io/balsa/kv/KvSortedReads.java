@@ -80,7 +80,9 @@ final class KvSortedReads {
         return SORTS[read.order() & ~KvItemLayout.DESCENDING];
     }
 
-    /** Returns the record after which the read continues, or null. Its key exists, because its revision is the one of this read. */
+    /**
+     * Returns the record after which the read continues, or null. Its key exists, because the earlier part was read at the same revision.
+     */
     private @Nullable Candidate after(final KvItem read) {
         final DirectBuffer buffer = read.buffer();
         final int length = read.afterLength();
@@ -103,7 +105,7 @@ final class KvSortedReads {
                 entry.copyValue(0, new UnsafeBuffer(value), 0, value.length);
             }
         }
-        // A value to compare needs heap, even if the response does not contain it.
+        // A value that is compared needs heap memory, even if the response does not contain it.
         final int held = withValue ? entry.valueLength() : value.length;
         return new Candidate(number, value, key, KvResultLayout.RECORD_HEADER_LENGTH + key.length + held);
     }

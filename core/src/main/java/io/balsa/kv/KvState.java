@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The size and the revisions of a store.
  *
  * @param revision revision of the newest change
- * @param compactedRevision oldest revision that can be read, -1 if nothing was ever forgotten
+ * @param compactedRevision oldest revision that can be read, -1 if no history was ever discarded
  * @param firstRecorded all changes since this revision are in the history
  * @param keyCount number of keys
  * @param usedBytes memory of the contents and the history, in bytes

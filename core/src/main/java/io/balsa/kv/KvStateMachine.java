@@ -115,8 +115,8 @@ public final class KvStateMachine implements TimedStateMachine {
     /**
      * {@inheritDoc} Rejects a command if {@code -XX:MaxDirectMemorySize} leaves no room for it and for the commands still to be applied.
      * Deletes need memory only for their history. They can still be accepted when puts are rejected, and they are always accepted if the
-     * history is short. Compactions are always accepted. So are logins, because a compaction may need one. To make room, compact the
-     * history, remove keys, or restart the node with a higher limit.
+     * history is short. Compactions are always accepted. Logins are always accepted, too, because a user may have to log in to compact. To
+     * make room, compact the history, remove keys, or restart the node with a higher limit.
      */
     @Override
     public boolean canTake(final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
@@ -252,21 +252,21 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     /**
-     * {@inheritDoc} This hash covers revisions, and the number and the versions of the keys, but not the bytes of keys and values. To
-     * change it, increase {@link KvRequestLayout#COMMAND_VERSION}.
+     * {@inheritDoc} This hash covers the revisions, the number of keys and their versions. It does not cover the bytes of keys and values.
+     * A change of this hash needs a higher {@link KvRequestLayout#COMMAND_VERSION}.
      */
     @Override
     public long quickHash() {
         return parts.store.quickHash();
     }
 
-    /** {@inheritDoc} The store copies a page of the snapshot before it changes it, see {@link StoreSnapshot}. */
+    /** {@inheritDoc} While the snapshot is open, the store copies each page before changing it, see {@link StoreSnapshot}. */
     @Override
     public StateSnapshot beginSnapshot() {
         return new StoreSnapshot(parts.store);
     }
 
-    /** {@inheritDoc} Frees the old contents first, so that both never need memory at the same time. */
+    /** {@inheritDoc} Frees the old contents first, so that the old and the new contents are never in memory at the same time. */
     @Override
     public void loadSnapshot(final SnapshotSource source) {
         parts.store.close();

@@ -51,7 +51,7 @@ public enum KvStatus {
     }
 
     /**
-     * Returns the status with a code.
+     * Returns the status that has this code.
      *
      * @throws IllegalArgumentException when no status has this code
      */

@@ -14,7 +14,7 @@ public final class KvText {
 
     private KvText() {}
 
-    /** Describes a request to the store. Anything else is shown like a value. */
+    /** Describes a request to the store. Other bytes are shown like a value. */
     public static String request(final DirectBuffer source, final int offset, final int length) {
         final KvRequest request = new KvRequest();
         if (request.wrap(source, offset, length) != KvStatus.OK) {

@@ -54,7 +54,7 @@ final class KvTokens {
         tree.put(key, 0, key.capacity(), value, 0, value.capacity(), 1);
     }
 
-    /** Returns the name of the user with a token, or null if the token is not valid. */
+    /** Returns the name of the user that a token belongs to, or null if the token is not valid. */
     @Nullable
     String userOf(final byte[] token, final long nowMs) {
         if (token.length != KvLogin.TOKEN_LENGTH) {
@@ -69,7 +69,7 @@ final class KvTokens {
         return value.getLong(0, ByteOrder.LITTLE_ENDIAN) > nowMs ? name(value) : null;
     }
 
-    /** Removes the tokens of some users. */
+    /** Removes the tokens of the given users. */
     void removeUsers(final Predicate<String> isRemoved) {
         removeIf(entry -> isRemoved.test(entry.user));
     }

@@ -9,8 +9,8 @@ import org.agrona.DirectBuffer;
  * Executes transactions, see {@link KvTxn}.
  *
  * <p>First, the conditions of all nested transactions are evaluated. They see the state before the transaction, so this determines which
- * operations will be executed. Then these operations are checked. The first one that is impossible rejects the whole transaction. Only after
- * that, the state changes.
+ * operations will be executed. Then these operations are checked. If any of them is impossible, the whole transaction is rejected. The
+ * state changes only after all checks have passed.
  *
  * <p>Threading: the state machine's thread. Ownership: buffers are borrowed for the call.
  */
@@ -24,7 +24,7 @@ final class KvTransactions {
 
     private long version;
     private int resultCount;
-    /** Number of keys in the ranges that will be deleted. A key in two of them counts twice. */
+    /** Number of keys in the ranges that will be deleted. A key that is in two ranges counts twice. */
     private long deletedCount;
 
     KvTransactions(final RevisionStore store, final KvReads reads, final KvResultWriter results) {
@@ -81,7 +81,7 @@ final class KvTransactions {
         return result;
     }
 
-    /** Evaluates the conditions of a transaction, and of those that it would execute. */
+    /** Evaluates the conditions of a transaction, and of the nested transactions that it would execute. */
     private void decide(final DirectBuffer buffer, final int block) {
         int at = block + KvItemLayout.BLOCK_HEADER_LENGTH;
         boolean isThen = true;

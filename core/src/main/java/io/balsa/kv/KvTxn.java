@@ -8,8 +8,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A transaction: operations that are executed together, depending on conditions.
  *
- * <p>All changes of a transaction have the same revision. No read sees only some of them. Conditions, including those of nested transactions, see
- * the state before the whole transaction. If the store rejects an operation, nothing is changed.
+ * <p>All changes of a transaction have the same revision. A read sees either all of them or none. Conditions, including those of nested
+ * transactions, see the state before the whole transaction. If the store rejects an operation, nothing is changed.
  *
  * <p>Threading: one thread until it is encoded.
  */

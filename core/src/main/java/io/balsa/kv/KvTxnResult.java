@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 /**
  * The result of a transaction.
  *
- * @param revision newest revision after the transaction; for a nested one, directly after it
+ * @param revision newest revision after the transaction; for a nested transaction, the revision directly after that one
  * @param isThen whether all conditions were fulfilled, so that the operations of {@link KvTxn#then} were executed
  * @param results one per executed operation, in the same order
  */

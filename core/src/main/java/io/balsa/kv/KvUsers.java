@@ -38,7 +38,7 @@ public final class KvUsers {
         return read(KvRequestLayout.RIGHTS);
     }
 
-    /** Returns only the user of this client without its password, and its roles. Every user may read these. */
+    /** Returns only this client's user and that user's roles, without the password. Every user may call this. */
     public KvRights readOwn() {
         return read(KvRequestLayout.OWN_RIGHTS).rights();
     }
@@ -56,7 +56,7 @@ public final class KvUsers {
     /**
      * Changes the rights. If another client changes them at the same time, the change is computed again.
      *
-     * @param change returns the new rights for the current ones; it may throw to give up
+     * @param change returns the new rights for the current ones; it may throw an exception to cancel the change
      * @return how often the rights were changed
      * @throws KvException with {@link KvStatus#PERMISSION_DENIED} if the new rights are enabled, and no user has the role {@link KvRights#ROOT} and
      *     a password. The rights could then never be changed again
@@ -79,8 +79,8 @@ public final class KvUsers {
     }
 
     /**
-     * The store accepts new rights only if the current ones are still those that the client has read. So two clients cannot each delete one
-     * of the last two users.
+     * The store accepts new rights only if the current rights have not changed since the client read them. So two clients cannot each
+     * delete one of the last two users.
      */
     private static KvRights checked(final KvRights rights) {
         if (rights.isEnabled()
@@ -134,13 +134,13 @@ public final class KvUsers {
         change(rights -> rights.withRole(name, List.of(permissions)));
     }
 
-    /** Deletes a role, also from its users. */
+    /** Deletes a role, and removes it from its users. */
     public void deleteRole(final String name) {
         change(rights -> rights.withRole(name, null));
     }
 
     /**
-     * From now on, each request needs a user.
+     * Enables the rights. From now on, each request needs a user.
      *
      * @throws KvException if no user has the role {@link KvRights#ROOT} and a password
      */
@@ -148,7 +148,7 @@ public final class KvUsers {
         change(rights -> rights.enabled(true));
     }
 
-    /** From now on, every client may do everything. */
+    /** Disables the rights. From now on, every client may do everything. */
     public void disable() {
         change(rights -> rights.enabled(false));
     }

@@ -15,7 +15,10 @@ public final class KvWatch implements AutoCloseable {
     private volatile boolean isClosed;
     /** First revision that the watcher has not received yet. */
     private volatile long nextRevision;
-    /** The watches with the same range, while this watch is up to date and shares the query for new changes. Owned by the hub. */
+    /**
+     * The group of watches with the same range. It is set only while this watch is up to date and shares the query for new changes. Owned
+     * by the hub.
+     */
     volatile @Nullable KvWatchGroup group;
 
     /** Whether the watcher has refused changes and not asked for them again. Owned by the hub. */
@@ -34,9 +37,9 @@ public final class KvWatch implements AutoCloseable {
         this.watcher = watcher;
     }
 
-    /** Returns a revision up to which the watcher has received all changes, even while nothing changes in its range. */
+    /** Returns a revision up to which the watcher has received all changes. It advances even while nothing changes in the watched range. */
     public long revision() {
-        // Read this first: a watch leaves its group before the revision of the hub grows without it.
+        // Read this first: a watch that falls behind leaves its group before the hub's revision advances.
         final long common = hub.revision();
         return group == null ? nextRevision - 1 : Math.max(nextRevision - 1, common);
     }
@@ -46,7 +49,7 @@ public final class KvWatch implements AutoCloseable {
         hub.resume(this);
     }
 
-    /** Ends the watch. A call of the watcher that is running at this moment is completed. */
+    /** Ends the watch. If the watcher is being called at this moment, that call runs to its end. */
     @Override
     public void close() {
         isClosed = true;

@@ -19,11 +19,11 @@ import java.util.function.UnaryOperator;
  *   older changes, read for each position ---> the others, until they are up to date, too
  * </pre>
  *
- * <p>A watcher is only a position in the history. Changes are never queued for it, so a slow watcher uses no memory and does not delay the
- * others.
+ * <p>For each watcher, the hub stores only a position in the history. Changes are never queued for it, so a slow watcher uses no memory and
+ * does not delay the others.
  *
- * <p>If a query fails, for example because the cluster has no leader, the hub tries again. A watcher never misses a change: it gets
- * {@link KvWatcher#onCompacted} if the store has forgotten it.
+ * <p>If a query fails, for example because the cluster has no leader, the hub tries again. A watcher never misses a change silently. If the
+ * store has discarded the change, the watcher gets {@link KvWatcher#onCompacted}.
  *
  * <p>Threading: any thread may call the methods. A thread of the hub reads the changes and calls the watchers.
  */
@@ -51,7 +51,7 @@ public final class KvWatchHub implements AutoCloseable {
     /**
      * Starts the thread of the hub.
      *
-     * @param queries executes a query and waits for the response; a local one is enough
+     * @param queries executes a query and waits for the response; a local query is enough
      * @param maxPauseMs maximum time until the hub looks for new changes. It can be long if the caller uses {@link #wake}
      */
     public KvWatchHub(final UnaryOperator<byte[]> queries, final long maxPauseMs) {
@@ -170,7 +170,10 @@ public final class KvWatchHub implements AutoCloseable {
         return hasMoved;
     }
 
-    /** Reads older changes for the watchers that are behind, once for all at the same position. Returns whether any watcher has made progress. */
+    /**
+     * Reads older changes for the watchers that are behind. Watchers at the same position share one query. Returns whether any watcher has
+     * made progress.
+     */
     private boolean catchUp() {
         final Map<List<Object>, List<KvWatch>> positions = new LinkedHashMap<>();
         for (final KvWatch watch : behind) {

@@ -2,9 +2,7 @@ package io.balsa.kv;
 
 import java.util.List;
 
-/**
- * Receives the changes of a range. The calls come one after the other, from the thread of the {@link KvWatchHub}, which they must not block.
- */
+/** Receives the changes of a range. The calls come one after the other, from the thread of the {@link KvWatchHub}. They must not block. */
 public interface KvWatcher {
     /**
      * Receives the next changes, in their order, in whole revisions. No change is left out or repeated.
@@ -15,7 +13,7 @@ public interface KvWatcher {
     boolean onChanges(List<KvChange> changes, long revision);
 
     /**
-     * Called if the store has forgotten changes before the watcher received them. The watch has ended.
+     * Called if the store has discarded changes before the watcher received them. The watch has ended.
      *
      * @param oldestRevision first revision whose changes are still known
      */

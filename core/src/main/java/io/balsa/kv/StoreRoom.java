@@ -60,8 +60,8 @@ final class StoreRoom {
     }
 
     /**
-     * Returns whether there is room for the history of deletes with this total length. They may use half of the reserve, so the store still
-     * accepts them when it rejects puts. The other half remains for expiring leases, because an expiry cannot be rejected.
+     * Returns whether there is room for the history of deletes with this total length. Deletes may use half of the reserve, so the store
+     * still accepts deletes when it rejects puts. The other half remains for expiring leases, because an expiry cannot be rejected.
      *
      * <p>A short history may always grow. So after a compaction, deletes are accepted even if the store is above its memory limit.
      */

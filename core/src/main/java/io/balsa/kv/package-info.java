@@ -20,20 +20,20 @@
  *     KvTxnResult    its results: KvRecords of KvRecord
  *     KvPagedRead    a read that needs several responses
  *     KvItemLayout, KvResultLayout   their bytes
- *     KvWatchHub     hands out changes to many KvWatcher
+ *     KvWatchHub     passes changes to many KvWatcher instances
  *     KvUsers        changes users and roles; KvLogin proves who a client is
  *     KvLock         locks and elections, with a lease that KvRenewal renews; KvLockKeys describes their keys
  *   KvServer, ClusterCommand, LogCommand, BackupCommand   main classes, which only call tools/
  *   tools/           scripts/cluster, scripts/log and scripts/backup, and the main class of a node
  * </pre>
  *
- * <p>A write is acknowledged after a majority has stored it and the leader has applied it. The sync policy decides when it counts as
+ * <p>A write is acknowledged after a majority has stored it and the leader has applied it. The sync policy decides when a write counts as
  * stored. By default, a read is linearizable. A scan is read in pages, so it may mix older and newer entries. The version of a key is the
  * log index of its last change. A client can make any read-modify-write safe by comparing the version.
  *
- * <p>Each transaction that changes something also has a revision: 2 for the first one, 3 for the second, and so on. The store can keep earlier
- * revisions, which clients can read. Revisions begin with command version 2. Until all members of a cluster know it, the store behaves like that
- * of the earlier releases.
+ * <p>Each transaction that changes something also has a revision: 2 for the first one, 3 for the second, and so on. The store can keep
+ * earlier revisions, which clients can read. Revisions begin with command version 2. Until all members of a cluster support that version,
+ * the store behaves as in earlier releases.
  */
 @NullMarked
 package io.balsa.kv;

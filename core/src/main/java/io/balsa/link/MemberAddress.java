@@ -17,7 +17,7 @@ public record MemberAddress(String host, int port) {
      */
     private static final Pattern OF_NO_HOST = Pattern.compile("[\\s;=/]");
 
-    /** Matches the form of a node's settings, which has two ports. */
+    /** Matches the address format in a node's settings, which has two ports. */
     private static final Pattern WITH_TWO_PORTS = Pattern.compile("([^:]+|\\[.*]):\\d+:\\d+");
 
     /** Matches a mistyped address, such as 10.0.0.300. Java would ask a name server for it. */

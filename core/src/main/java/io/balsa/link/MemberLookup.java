@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the host names of members on separate threads. A name server that does not answer blocks its caller for seconds. A client would
- * then delay requests that another member could serve, and a leader would lose its leadership.
+ * then delay requests that another member could serve, and a leader that is blocked would lose its leadership.
  *
  * <p>Java remembers the address of a name for 30 seconds, and only the application may change that. But a member may come back with a new
  * address. So after a failed connection, this class changes the upper and lower case of the name (its <em>spelling</em>), which bypasses

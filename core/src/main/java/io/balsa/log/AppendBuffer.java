@@ -17,8 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   memory            0 ....................................................... capacity
  * </pre>
  *
- * <p>The appender only copies frames into this memory and does not touch the file, so it never waits for the file system. A sync or a cursor
- * writes all waiting frames with one call. If the memory is full, the appender itself does so.
+ * <p>The appender only copies frames into this memory and does not touch the file, so it never waits for the file system. A sync or a
+ * cursor writes all waiting frames with one call. If the memory is full, the appender writes them itself.
  *
  * <p>Threading: one thread, the appender, calls {@link #claim}, {@link #publish}, {@link #moveTo}, {@link #truncate} and {@link #restart}.
  * Any thread calls {@link #write}. This guarantees:
@@ -36,8 +36,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The active segment is pinned. The previous segment stays pinned until all its entries are durable. After that, its file can be reused,
  * even if the log has no room for another one.
  *
- * <p>The monitor is held during a write and, at the start of a segment, during two syncs. Only other syncs and an appender with full memory
- * wait for it. It is never held while entries are synced.
+ * <p>The monitor is held during a write and, at the start of a segment, during two syncs. Only other syncs wait for the monitor, and the
+ * appender if the memory is full. The monitor is never held while entries are synced.
  */
 final class AppendBuffer {
     /** Maximum length of a short write. Copying this many bytes takes about as long as waking a thread. */
@@ -130,7 +130,10 @@ final class AppendBuffer {
         return active;
     }
 
-    /** Returns whether {@link #write} would only write a few frames. At the start of a segment, it also syncs. Appender only. */
+    /**
+     * Returns whether {@link #write} would only write a few frames. This is not the case at the start of a segment, where it also syncs.
+     * Appender only.
+     */
     boolean isWriteShort() {
         return segment.hasHeader() && end - segment.written() <= SHORT_WRITE_BYTES;
     }
@@ -195,7 +198,7 @@ final class AppendBuffer {
         return memory;
     }
 
-    /** Returns the memory for a channel. Only the appender sets its position and limit. */
+    /** Returns the memory as a {@code ByteBuffer}, for channel I/O. Only the appender sets its position and limit. */
     ByteBuffer bytes() {
         return bytes;
     }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads applied entries from the files of an open log, for a thread that must never delay the log.
  *
- * <p>Unlike a {@link LogCursor}, it pins no segment, and has a file open only during a call. So the log can reuse its files, be replaced or be
- * closed at any time, and an error here does not stop it.
+ * <p>Unlike a {@link LogCursor}, it pins no segment, and has a file open only during a call. So the log can reuse its files, be replaced or
+ * be closed at any time, and an error in this class does not stop the log.
  *
  * <p>The caller must know that an entry is applied before it asks for it. Otherwise, it could get an uncommitted entry that another leader
  * or a snapshot replaces later.
@@ -46,7 +46,7 @@ public final class CommittedFrames {
      * Reads one or more consecutive entries.
      *
      * @param fromIndex the first one
-     * @param appliedIndex the last one that may be read, at least {@code fromIndex}
+     * @param appliedIndex the last index that may be read, at least {@code fromIndex}
      * @return their frames, or null if the first entry is no longer in the log, or not yet in a file
      * @throws io.balsa.disk.StorageException if the first entry is damaged
      */

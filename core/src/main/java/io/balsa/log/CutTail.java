@@ -7,7 +7,7 @@ import java.nio.file.Path;
  *
  * @param file the last segment
  * @param offset offset of the cut in the file, in bytes
- * @param length number of bytes from there to the end of the last written bytes
+ * @param length number of removed bytes: from the offset to the last written byte
  * @param lastIndex index of the last entry kept
  * @param durableIndex index of the last entry known to be durable, at most {@code lastIndex}. Later entries may have been acknowledged; see
  *     {@link io.balsa.log}

@@ -23,14 +23,14 @@ import org.agrona.CloseHelper;
  *   LOCK             locked while a process uses the directory; holds its process id
  *   node.id          the owner, whether it is a witness, and the first members, see {@link IdentityFile}
  *   hard-state       term and vote, see {@link HardStateFile}
- *   catch-up         after a loss the index up to which the node must hold entries again before it votes, else 0
- *   membership       up to which index a membership took effect, see {@link IndexMark}
- *   peers            how far the other members held the log, see {@link PeerIndexFile}
- *   addresses        what the members have announced; belongs to the package node, and may be missing
+ *   catch-up         after a loss of data: the index that the log must reach again before the node votes; otherwise 0
+ *   membership       the index of the last membership that took effect, see {@link IndexMark}
+ *   peers            the last known log index of each other member, see {@link PeerIndexFile}
+ *   addresses        the addresses that the members announced; written by the package node; may be missing
  *   origin           where the log began, see {@link LogOrigin}
- *   log/marker       which segments count and how far they are durable
+ *   log/marker       which segments belong to the log, and up to which index they are durable
  *   log/*.log        segments 0000000001.log, 0000000002.log, ..., see {@link SegmentedLog}
- *   log/damaged-n/   what the n-th repair took out, see {@link LogRepair}
+ *   log/damaged-n/   the data that repair number n removed, see {@link LogRepair}
  * </pre>
  *
  * <p>In a new directory, the identity is written first, marked as incomplete. Hard state and an empty log follow, and then the mark is
@@ -51,8 +51,8 @@ public final class DataDirectory implements AutoCloseable {
     private final DiskLock lock;
     private final StorageIdentity identity;
     /**
-     * These files stay open. All nodes write them at the same log entry. If they had to open them then, a lack of file descriptors could
-     * stop the whole cluster.
+     * These files stay open. All nodes write them when they apply the same log entry. If the files were opened only then, a lack of file
+     * descriptors could stop the whole cluster.
      */
     private final IndexMark.Writer catchUpMark;
 
@@ -82,7 +82,7 @@ public final class DataDirectory implements AutoCloseable {
      * @param newIncarnation random number for a new directory
      * @param firstMembers first members of the cluster, in ascending order; empty if not known here
      * @throws StorageException if the directory is in use, damaged, not writable or full, or if it belongs to another node, another cluster
-     *     or a cluster with other first members
+     *     or a cluster with different first members
      */
     public static DataDirectory open(
             final Disk disk,
@@ -166,7 +166,7 @@ public final class DataDirectory implements AutoCloseable {
         return SegmentedLog.open(disk, path.resolve(LOG_DIRECTORY), identity, config);
     }
 
-    /** Opens the file about the other members, which the caller closes. */
+    /** Opens the file with the log indexes of the other members, which the caller closes. */
     public PeerIndexFile openPeerIndexes() {
         try {
             return PeerIndexFile.open(disk, path.resolve(PEERS_FILE), identity);
@@ -282,7 +282,7 @@ public final class DataDirectory implements AutoCloseable {
         return dataDirectory.resolve(HARD_STATE_FILE);
     }
 
-    /** Returns the path of the file about the other members. */
+    /** Returns the path of the file with the log indexes of the other members. */
     static Path peersOf(final Path dataDirectory) {
         return dataDirectory.resolve(PEERS_FILE);
     }
@@ -394,7 +394,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * The log lists the voters only from the first membership change on. So every start must use the same first members. If the list could
+     * The log does not list the voters until the first membership change. So every start must use the same first members. If the list could
      * grow later, new nodes with empty logs could form a majority and outvote the nodes that have the committed entries. While the log is
      * still empty, the list may be corrected.
      */

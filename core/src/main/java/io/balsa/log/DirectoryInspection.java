@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param identity the node that owns the directory
  * @param isOfWitness whether that node is a witness, whose log and snapshots contain no data
  * @param hardState the slots of the hard state; a damaged one is null. Empty if the file cannot be read at all
- * @param hardStateDamage why the node cannot start with its hard state, or null
+ * @param hardStateDamage damage in the hard state that prevents a start, or null
  * @param mustCatchUpTo index that the node must reach again before it votes, 0 for none
  * @param catchUpDamage why the mark with that index cannot be read, or null
- * @param otherDamage why the node cannot start with another small file, one line for each
+ * @param otherDamage damage in other small files that prevents a start, one line per file
  * @param log result for the log
  */
 public record DirectoryInspection(

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Inspects the identity, the hard state, the marks and the log in a data directory. It changes nothing and takes no lock, so it can also
- * inspect a running node; see {@link LogInspector} for the limits of that.
+ * inspect a running node; see {@link LogInspector} for the limitations.
  *
  * <p>Threading: stateless. Errors: {@link StorageException} if the directory does not belong to a node. Damage is reported, not thrown.
  */

@@ -29,7 +29,7 @@ final class DirectoryOwner {
                         + "; name another directory or correct the cluster id");
     }
 
-    /** Returns the exception for a directory of a witness that a full node would use, or the reverse. */
+    /** Returns the exception for a full node that opens the directory of a witness, or the reverse. */
     static StorageException otherKind(final Path path, final boolean isOfWitness) {
         return new StorageException((isOfWitness
                         ? "data directory belongs to a witness, and contains no data: path=" + path + "; set witness=1"

@@ -9,14 +9,15 @@ import java.util.TreeMap;
 /**
  * Consecutive, undamaged entries in a segment file, as {@link LogSalvage} has found them. There is at least one.
  *
- * <p>Two logs with the same term at an index are equal up to there (Raft paper, section 5.3). So runs of different nodes can be joined.
+ * <p>Two logs with the same term at an index are equal up to that index (Raft paper, section 5.3). So runs of different nodes can be
+ * joined.
  *
  * <p>Threading: immutable once it is returned.
  */
 public final class EntryRun {
     private final Path file;
     private final long previousTerm;
-    /** The terms, by the index of their first entry in this run. */
+    /** Maps the first index of each term in this run to that term. */
     private final NavigableMap<Long, Long> terms = new TreeMap<>();
 
     private long lastIndex;
@@ -71,7 +72,7 @@ public final class EntryRun {
         return index == firstIndex() - 1 ? index == 0 || term == previousTerm : term != 0 && term == termAt(index);
     }
 
-    /** Returns whether this run begins in an earlier one or right after it, and belongs to the same log. */
+    /** Returns whether this run begins inside an earlier run or right after it, and belongs to the same log. */
     public boolean continues(final EntryRun earlier) {
         final long first = firstIndex();
         return earlier.firstIndex() < first
@@ -79,7 +80,7 @@ public final class EntryRun {
     }
 
     /**
-     * Reads the file again, and passes the entries of this run to the consumer. Leaves out those that a running node has removed meanwhile.
+     * Reads the file again, and passes the entries of this run to the consumer. Skips entries that a running node has removed meanwhile.
      *
      * @throws io.balsa.disk.StorageException if the file cannot be read
      */

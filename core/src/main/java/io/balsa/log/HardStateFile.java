@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * The file with the current term and vote, which a node must never forget (figure 2 of the paper, persistent state).
  *
  * <p>Each sync writes the state to both slots of a {@link TwoSlotFile}. After a crash, the file holds either the new state or the previous
- * one. The node has not used the new state before the sync returned. If both slots are damaged or the file is missing, the node does not
- * start: without its vote, it could vote twice in a term.
+ * one. The node does not act on the new state until the sync has returned. If both slots are damaged or the file is missing, the node does
+ * not start: without its vote, it could vote twice in a term.
  *
  * <p>Threading: the consensus thread stores and reads; other threads may sync meanwhile, one at a time. Errors: {@link StorageException}.
  * After a failed write or sync, the file rejects all further work.
@@ -109,7 +109,7 @@ public final class HardStateFile implements AutoCloseable {
     }
 
     /**
-     * Reads both slots without changes; a damaged slot is null.
+     * Reads both slots without changing them; a damaged slot is null.
      *
      * @throws StorageException if the file is missing, belongs to another node or has another format
      */

@@ -20,12 +20,12 @@ import java.nio.file.Path;
  * @param identity the node that owns the directory
  * @param complete false while the node creates the directory
  * @param firstMembers first members of the cluster, in ascending order; empty if not known
- * @param isWitness whether the log and the snapshots are those of a witness, which contain no data
+ * @param isWitness whether the node is a witness, whose log and snapshots contain no data
  */
 record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembers, boolean isWitness) {
     private static final String NAME = "node.id";
 
-    /** Bit in the format version for {@link #isWitness}. In any other place, older releases would ignore it. */
+    /** Bit in the format version for {@link #isWitness}. It is stored there because older releases would ignore a separate field. */
     private static final int WITNESS = 1 << 14;
 
     static Path pathIn(final Path dataDirectory) {

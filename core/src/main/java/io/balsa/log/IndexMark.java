@@ -72,7 +72,7 @@ final class IndexMark {
         }
     }
 
-    /** Opens the file, and writes its content again, because it may only be in the page cache. */
+    /** Opens the file, and writes its content again, because the content may only be in the page cache. */
     Writer openToWrite(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
         final TwoSlotFile file = TwoSlotFile.open(disk, directory.resolve(fileName));
         boolean done = false;
@@ -145,7 +145,7 @@ final class IndexMark {
                 new IndexMarkDecoder().wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header);
         StorageFormat.check(path, mark.formatVersion());
         identity.requireSame(path, new StorageIdentity(mark.clusterId(), mark.nodeId(), mark.incarnation()));
-        // The first release wrote no term; zero bytes are in its place.
+        // The first release wrote no term, so the field is zero in its files.
         return new Slot(mark.sequence(), mark.untilIndex(), mark.untilTerm());
     }
 

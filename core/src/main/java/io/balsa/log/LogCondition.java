@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a log can be used. After a failure of the disk, the content of the disk is unknown, so the log accepts no more work.
+ * Tracks whether a log can be used. After a failure of the disk, the content of the disk is unknown, so the log accepts no more work.
  *
  * <p>Threading: any thread.
  */

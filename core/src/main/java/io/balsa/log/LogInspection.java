@@ -39,7 +39,7 @@ public record LogInspection(
         return null;
     }
 
-    /** Returns the first damaged or missing segment that lacks entries, or may lack some; null if there is none. */
+    /** Returns the first damaged or missing segment that has lost entries or may have lost some; null if there is none. */
     @Nullable
     SegmentReport firstLossy() {
         for (int i = 0; i < segments.size(); i++) {
@@ -54,7 +54,9 @@ public record LogInspection(
         return null;
     }
 
-    /** Returns the segments whose entries can still be used. If the last one is damaged, these are its entries before the damage. */
+    /**
+     * Returns the segments whose entries can still be used. If the last of them is damaged, only its entries before the damage are usable.
+     */
     public List<SegmentReport> usableSegments() {
         final SegmentReport lossy = firstLossy();
         final List<SegmentReport> usable = new ArrayList<>();

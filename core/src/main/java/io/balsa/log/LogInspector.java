@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Inspects the log in a data directory and reports its state, including damage. It changes nothing and takes no lock.
  *
- * <p>If the node is running, the result does not show a single moment. A segment that is removed meanwhile is left out, and a cut that is
- * in progress can look like damage. So inspect again before you rely on a reported damage.
+ * <p>If the node is running, the result is not a consistent view of one moment. A segment that is removed meanwhile is left out, and a cut
+ * that is in progress can look like damage. So inspect again before you trust a report of damage.
  *
  * <p>Threading: one owner. Errors: {@link StorageException} if the directory does not belong to a node or a file cannot be read.
  */
@@ -61,7 +61,7 @@ public final class LogInspector {
         this.progress = progress;
     }
 
-    /** Inspects the log of a data directory that has its manifest or no snapshots. */
+    /** Inspects the log of a data directory. The directory must have its manifest, or else no snapshots. */
     public static LogInspection inspect(final Disk disk, final Path dataDirectory) {
         return inspect(disk, DataDirectory.logOf(dataDirectory), DataDirectory.identityOf(disk, dataDirectory));
     }
@@ -106,7 +106,7 @@ public final class LogInspector {
     }
 
     /**
-     * Returns the segments with the entries from an index on, in order. Reads only the header of each, unless the manifest is lost.
+     * Returns the segments with the entries from an index on, in order. Reads only the header of each segment, unless the manifest is lost.
      *
      * @param fromIndex first wanted index, at least 1
      * @param newestSnapshot called if the manifest is lost
@@ -388,8 +388,8 @@ public final class LogInspector {
 
     /**
      * Finds the first segment of the log. A segment after a gap can be the first one if the newest snapshot contains all earlier entries.
-     * The earlier segments may belong to a log that a snapshot has replaced. Or their files were being prepared for reuse, or damage made a
-     * harmless gap. If there is no such segment and no manifest, the log begins with the first segment that has a header.
+     * The earlier segments may belong to a log that a snapshot has replaced. The gap can also come from files that were being prepared for
+     * reuse, or from harmless damage. If there is no such segment and no manifest, the log begins with the first segment that has a header.
      */
     private void findBegin(final SegmentHeader header, final NewestSnapshot newest) {
         final long previousIndex = header.firstIndex() - 1;
@@ -412,7 +412,10 @@ public final class LogInspector {
         }
     }
 
-    /** Returns the damage after the valid entries of a segment that may be the last one; {@link #completePrevious} corrects the result. */
+    /**
+     * Returns the damage after the valid entries of a segment, assuming that it is the last segment. If it is not,
+     * {@link #completePrevious} corrects the result.
+     */
     private @Nullable FoundDamage tailDamage(final Path file, final DirectBuffer buffer) {
         if (scan.endsBeforeAnother()) {
             return new FoundDamage(scan.end(), scan.expected(), scan.found(), true);
@@ -428,7 +431,7 @@ public final class LogInspector {
         }
     }
 
-    /** Marks the segment before one with a header as complete, or as damaged if its entries end too early. */
+    /** Called for a segment that has a header. Marks the previous segment as complete, or as damaged if its entries end too early. */
     private void completePrevious(final long firstIndex, final long previousTerm) {
         final int position = reports.size() - 1;
         final SegmentReport previous = position < 0 ? null : reports.get(position);
@@ -477,7 +480,7 @@ public final class LogInspector {
         }
     }
 
-    /** Marks segments with entries as damaged if the manifest does not know them. */
+    /** Marks segments with entries as damaged if the manifest does not list them. */
     private void reportUnknown() throws IOException {
         if (manifestDamage == null) {
             // Read the manifest again: a running node may have added segments meanwhile.

@@ -33,12 +33,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The first two are synced on each change, to both slots of a {@link TwoSlotFile}. The third changes with every sync. It is stored in a
  * separate word of the file, as the difference to the value in the slots. The word is set after each sync, before the sync is reported. So
- * the value is exact after the end of the process. After a power cut, it is the value of the last synced change or {@link #checkpoint},
- * about a second old. For later entries, recovery uses {@link TornTail}. The value is never too high: before entries are removed, it is
- * lowered and synced.
+ * the value is exact after the process has ended or crashed. After a power cut, it is the value of the last synced change or
+ * {@link #checkpoint}, about a second old. For later entries, recovery uses {@link TornTail}. The value is never too high: before entries
+ * are removed, it is lowered and synced.
  *
  * <pre>
- *   word    high half: CRC32C of the slots' sequence and the index    low half: the index, less the slots'
+ *   word    high half: CRC32C of the slots' sequence and the index    low half: the index minus the index in the slots
  * </pre>
  *
  * <p>A word that is damaged, or older than the slots, is ignored.
@@ -95,7 +95,7 @@ final class LogManifest implements AutoCloseable {
     }
 
     /**
-     * Creates a manifest in one step, and replaces an existing one.
+     * Creates a manifest atomically, and replaces an existing one.
      *
      * @param first number of the first segment of the log
      * @param last number of the last existing segment
@@ -126,7 +126,7 @@ final class LogManifest implements AutoCloseable {
     }
 
     /**
-     * Reads the manifest without changes.
+     * Reads the manifest without changing it.
      *
      * @throws StorageException if it is missing, damaged or belongs to another node
      */
@@ -236,12 +236,14 @@ final class LogManifest implements AutoCloseable {
         noteSource.putLong(0, sequence, ByteOrder.LITTLE_ENDIAN);
         noteSource.putLong(Long.BYTES, index, ByteOrder.LITTLE_ENDIAN);
         final long checksum = noteChecksum.compute(noteSource, 0, noteSource.capacity());
-        // The difference always fits: each new segment causes a synced change, and no segment holds more entries.
+        // The difference always fits: each new segment causes a synced change, and one segment cannot hold more entries
+        // than fit into the
+        // field.
         return (checksum << Integer.SIZE) | ((index - storedIndex) & RISE_MASK);
     }
 
     /**
-     * Makes the recorded syncs durable. One caller at a time; it does not delay syncs.
+     * Syncs the manifest, so that its record of the last durable entry survives a power cut. One caller at a time; it does not delay syncs.
      *
      * @throws IOException also if the file no longer has its name. The node could continue to write, but would not find anything at its next
      *     start
@@ -297,7 +299,10 @@ final class LogManifest implements AutoCloseable {
         store();
     }
 
-    /** Durably records that the log is empty and continues in another segment after the given entry, which it does not contain. */
+    /**
+     * Durably records that the log is empty and continues in another segment. Its next entry follows the given one, which the log does not
+     * contain.
+     */
     synchronized void reset(final long segment, final long index, final long term) throws IOException {
         firstSegment = segment;
         lastSegment = segment;

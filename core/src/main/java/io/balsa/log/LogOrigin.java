@@ -9,7 +9,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Keeps the {@link Origin} of this node's log. It is found in the log, and stored in a separate file once it is committed.
+ * Keeps the {@link Origin} of this node's log. The origin is first written to the log. Once it is committed, it is also stored in a
+ * separate file.
  *
  * <p>A leader whose log has no origin writes one into the first entry of its term. Until that entry is committed, another leader may
  * replace it, and the origin with it. After that, every log of the cluster has this origin permanently.
@@ -53,7 +54,7 @@ public final class LogOrigin {
         final Origin kept = mark.origin();
         noted = kept;
         final Origin found = firstIn(log);
-        // A power cut can remove the entry, but only from a log that has had it.
+        // A power cut can remove the entry, but only if the log once contained it.
         final boolean mayBeGone =
                 kept.index() <= log.baseIndex() || (kept.index() > log.lastIndex() && !mark.isAwaited());
         // The file may name the origin of a different log. A snapshot of that log may never have arrived. Or an older
@@ -136,7 +137,10 @@ public final class LogOrigin {
         return unseenIndex == 0 || origin.isKnown() ? begin(index, term, payload) : 0;
     }
 
-    /** Creates an origin if the log has none, even if deleted entries may have contained one. Otherwise like {@link #onTermStart}. */
+    /**
+     * Creates an origin if the log has none, even if deleted entries may have contained one. In all other respects, like
+     * {@link #onTermStart}.
+     */
     public int begin(final long index, final long term, final MutableDirectBuffer payload) {
         if (origin.isKnown() && origin.index() < index) {
             return 0;
@@ -155,7 +159,7 @@ public final class LogOrigin {
     /**
      * Entries from another leader were written to the log.
      *
-     * @param firstIndex index of the first one; earlier entries from there on are gone
+     * @param firstIndex index of the first one; any previous entries from this index on were removed
      * @param frames holds the entries from {@code offset} to {@code endOffset}
      */
     public void onEntriesWritten(
@@ -198,8 +202,8 @@ public final class LogOrigin {
     }
 
     /**
-     * Returns whether a member has a different log than the snapshot that this node is receiving. Another member of that log can also send
-     * the snapshot, or a different one.
+     * Returns whether a member has a different log than the snapshot that this node is receiving. Any member with the same log may send
+     * that snapshot, or a different snapshot.
      *
      * @param members committed origin of the member's log, or {@link Origin#NONE}; the result is then false
      */

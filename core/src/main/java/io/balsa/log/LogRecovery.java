@@ -212,7 +212,7 @@ final class LogRecovery {
         return segment;
     }
 
-    /** Handles a segment without a header. A segment without a header is the spare, or the first segment of an empty log. */
+    /** Handles a segment without a header. It is the spare, or the first segment of an empty log. */
     private void takeSpare(final LogSegment segment, final boolean only) {
         if (only) {
             spare = null;
@@ -287,7 +287,7 @@ final class LogRecovery {
             disk.rename(later.get(0), directory.resolve(SegmentLayout.keptName(segment.sequence() + 1)));
         }
         disk.syncDirectory(directory);
-        // Write zeroes to the end of the file: existing ones may come from an attempt whose sync failed.
+        // Write zeroes up to the end of the file: existing zeroes may come from an attempt whose sync failed.
         cut.finish(segment, segment.capacity());
     }
 
@@ -380,7 +380,7 @@ final class LogRecovery {
         return Objects.requireNonNull(allocator);
     }
 
-    /** Returns the free space for overwriting, for the appender. */
+    /** Returns the appender's view of the free space for overwriting. */
     RoomToOverwrite roomToOverwrite() {
         return Objects.requireNonNull(roomToOverwrite);
     }

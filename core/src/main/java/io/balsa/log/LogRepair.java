@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Repairs a damaged log by cutting it before its first damaged entry. The node can then start and get the missing entries from the others.
  *
- * <p>The damage may be outside of the entries: in free room, or in bytes that are zero anyway. Such a segment keeps all its entries, and
+ * <p>The damage may be outside of the entries: in unused space, or in bytes that should be zero. Such a segment keeps all its entries, and
  * the log continues after it. If the newest snapshot contains the damaged entries and all earlier ones, the log begins with the first
  * segment after the damage. No entry is then lost.
  *
@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Replace each damaged segment with a new file that has the remaining entries, or is empty. Then update the manifest.
  * </ol>
  *
- * <p>Damaged files are never written to. If the disk cannot read a page, the page stays unreadable until all of it is written. Some pages of
- * a segment are never written completely.
+ * <p>Damaged files are never written to. If the disk cannot read a page, the page stays unreadable until the whole page is overwritten.
+ * Some pages of a segment are never written completely.
  *
  * <p>After a crash, the log is still damaged, and the repair must run again. The mark never decreases, and moved files stay where they are.
  *
@@ -201,8 +201,9 @@ public final class LogRepair {
     /** Returns the highest index that may have been acknowledged, according to the manifest and the entries. */
     static long highestIndex(final Disk disk, final LogInspection inspection) throws IOException {
         long highest = Math.max(inspection.durableIndex(), inspection.baseIndex());
-        // Ignore higher indexes than a segment can contain: they come from payloads that look like frames. If the start
-        // of the log is unknown, so are the first indexes.
+        // Ignore indexes that are too high for this segment: they come from payloads that look like frames. If the
+        // start of the log is
+        // unknown, the first index of a segment is unknown, too.
         long most = inspection.manifestDamage() == null ? inspection.baseIndex() : Long.MAX_VALUE;
         for (final SegmentReport segment : inspection.segments()) {
             most = segment.firstIndex() > 0 ? segment.lastIndex() : most;
@@ -283,7 +284,7 @@ public final class LogRepair {
         }
     }
 
-    /** Replaces a damaged file with a new one that has its valid entries, in one step. */
+    /** Replaces a damaged file with a new one that has its valid entries. The replacement is atomic. */
     private void replace(final SegmentReport damaged) throws IOException {
         WholeFile.replace(disk, damaged.file(), target -> writeValidEntries(damaged, target));
     }

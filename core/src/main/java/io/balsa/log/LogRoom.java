@@ -5,8 +5,8 @@ import io.balsa.disk.RoomToOverwrite;
 /**
  * Decides how much the log can certainly accept: the free part of the active segment, plus one more segment if it already exists.
  *
- * <p>Some file systems need free space even to overwrite the zeroes of a segment. On those, the log accepts no more entries if little space
- * is left, and creates no segment that would use this space.
+ * <p>Some file systems need free space even to overwrite the zeroes of a segment. On such a file system, the log accepts no more entries if
+ * little space is left, and creates no segment that would use this space.
  *
  * <p>Threading: the appender.
  */

@@ -142,9 +142,9 @@ final class LogSegment {
     }
 
     /**
-     * Writes the content of the file again and makes it durable. The method writes the header, the entries between two offsets, zeroes to
-     * the end of the page, and an empty record for cuts. After a failed sync, the page cache may differ from the disk, and a later sync
-     * saves only bytes that are written again.
+     * Writes the content of the file again and makes it durable. This includes the header, the entries between two offsets, zeroes up to
+     * the end of the page, and an empty cut record. After a failed sync, the page cache may differ from the disk, and a later sync saves
+     * only bytes that are written again.
      *
      * @param image content of the whole file, as it was read
      * @param to end of the entries, exclusive
@@ -273,7 +273,9 @@ final class LogSegment {
         return buffer;
     }
 
-    /** Returns the mapped file for a channel. Only the appender sets its position and limit. Only while pinned. */
+    /**
+     * Returns the mapped file as a {@code ByteBuffer}, for channel I/O. Only the appender sets its position and limit. Only while pinned.
+     */
     ByteBuffer bytes() {
         return file.bytes();
     }

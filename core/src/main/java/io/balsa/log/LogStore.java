@@ -8,9 +8,9 @@ import org.agrona.DirectBuffer;
  * Stores the replicated log: appends at the end, reads anywhere, removes entries at either end.
  *
  * <p>Threading: one thread (the consensus duty cycle) appends, truncates and maps ranges. Two other threads may call {@link #force} and
- * {@link #flush} at the same time, and a fourth {@link #prepare}. Each {@link LogCursor} belongs to one thread and reads only committed
- * entries, which are never truncated. Ownership: source buffers are borrowed for the call. Mapped ranges are borrowed until the next call
- * that appends, maps, truncates, compacts, resets or closes.
+ * {@link #flush} at the same time, and a fourth thread may call {@link #prepare}. Each {@link LogCursor} belongs to one thread and reads
+ * only committed entries, which are never truncated. Ownership: source buffers are borrowed for the call. Mapped ranges are borrowed until
+ * the next call that appends, maps, truncates, compacts, resets or closes.
  *
  * <p>Errors: if a write, sync or check fails, the store throws a {@link StorageException} with file, offset, expected and found value.
  * After a failed write or sync, it rejects all further work, because a later success would not prove what is on disk.
@@ -42,7 +42,7 @@ public interface LogStore extends AutoCloseable {
      * Appends an entry, with its header and checksum.
      *
      * @param index index of the entry, which must be {@code lastIndex() + 1}
-     * @param term term of the entry, not below that of the last entry
+     * @param term term of the entry, not below the term of the last entry
      * @param type an {@link io.balsa.codec.EntryType} code
      * @param length length of the payload in bytes, 0 to {@link #maxPayloadLength()}
      */
@@ -76,7 +76,7 @@ public interface LogStore extends AutoCloseable {
 
     /**
      * Removes all entries. The log is then empty and continues after the last entry of a snapshot. The snapshot must be durable; the log
-     * ends before that entry or differs from it.
+     * must end before that entry, or conflict with it.
      *
      * <p>The change is durable when the method returns. If the node crashes before that, the log is unchanged. The method blocks until the
      * disk has written the change. No cursor may be used meanwhile, and afterwards each must first {@link LogCursor#seek}.
@@ -152,7 +152,7 @@ public interface LogStore extends AutoCloseable {
 
     /**
      * Sets a function that returns how long a new file of the log may be, so that other files still fit on the disk. There is no limit
-     * while the log has only one file, because it could then never become shorter. The function must be safe for all threads.
+     * while the log has only one file, because a log with one file could never be compacted. The function must be safe for all threads.
      */
     default void limitNewFiles(final LongSupplier mostBytes) {}
 

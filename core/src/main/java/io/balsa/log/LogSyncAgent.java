@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Two threads may run the agent. The second one starts a sync while the first one is still busy, if requests are waiting. A disk can
  * accept the data of one sync while it completes another, so no request waits for an earlier sync that does not cover it. The sync that
- * started later covers more. If it ends first, all its data is durable, and the other sync adds nothing.
+ * started later covers more requests. If it ends first, all these requests are durable, and the earlier sync no longer matters.
  *
  * <p>With {@link SyncPolicy#NEVER}, the consensus thread does short writes itself, see {@link #isShort}.
  *
@@ -139,8 +139,8 @@ public final class LogSyncAgent implements Agent {
     }
 
     /**
-     * Returns the start time of the running sync, or of the older one if there are two; 0 if there is none. Any thread. So a leader can
-     * detect a disk that does not respond while it still waits for it.
+     * Returns the start time of the running sync, or of the older one if there are two; 0 if there is none. Any thread. With this time, a
+     * leader can detect an unresponsive disk before the sync ends.
      */
     public long syncStartNs() {
         return syncStartNs;
@@ -237,7 +237,7 @@ public final class LogSyncAgent implements Agent {
         laterStartNs = 0;
     }
 
-    /** Returns the time, but never 0, which means that no sync is running. */
+    /** Returns the time, but never 0. The value 0 is reserved to mean that no sync is running. */
     private static long noted(final long startNs) {
         return startNs | 1;
     }

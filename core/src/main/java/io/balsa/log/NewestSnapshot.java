@@ -7,8 +7,8 @@ import java.nio.file.Path;
  * The last entry that a node's newest intact snapshot contains. The log continues from there.
  *
  * <p>The log may begin earlier, but not later: otherwise entries between the two would be missing. A node publishes a snapshot before it
- * removes the log entries that the snapshot contains, and before it replaces the log with an empty one. So this rule also shows which
- * segments belong to the log if the {@link LogManifest} is lost.
+ * removes the log entries that the snapshot contains. It also does so before it replaces the log with an empty one. So this rule also shows
+ * which segments belong to the log if the {@link LogManifest} is lost.
  *
  * @param index index of the entry, 0 if there is no snapshot
  * @param term term of the entry, 0 if there is no snapshot

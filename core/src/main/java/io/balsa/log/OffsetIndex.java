@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * find an entry, the log does a binary search (11 steps for 64 MiB) and then follows the frames from the offset found. A cursor verifies
  * all entries between two offsets with one checksum. After that, they are in the CPU cache.
  *
- * <p>Threading: one thread adds and truncates. Other threads may look up entries whose index they received from that thread.
+ * <p>Threading: one thread adds and truncates. Other threads may look up an entry after that thread has published its index to them.
  */
 final class OffsetIndex {
     /** No slot was found. */

@@ -7,11 +7,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open and mapped segment files: those in use and, up to a limit, the most recently used ones.
+ * The open and mapped segment files: all files that are in use, and a limited number of recently used files.
  *
  * <p>Every reader and writer pins a segment first and unpins it afterwards. A pinned segment keeps its memory address, for any thread. If a
- * segment is not pinned, it may be closed to make room for another one; the next pin opens it again. The limit is exceeded only if more
- * segments than that are pinned.
+ * segment is not pinned, it may be closed to make room for another one; the next pin opens it again. The limit is exceeded only if the
+ * pinned segments alone exceed it.
  *
  * <p>Threading: safe for all threads. A reader pins only when it moves to another segment, not for each entry.
  */

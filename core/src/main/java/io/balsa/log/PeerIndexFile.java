@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Records are overwritten in place without a sync, so they do not delay the syncs of the log. They survive the end of the process. A
  * power cut can lose the changes that the kernel has not written yet. By default, these are the changes of the last 30 seconds. The file
- * then has an earlier value. Any earlier value is enough to notice an emptied disk, so the owner {@linkplain #sync syncs} the first one of
- * each member.
+ * then has an earlier value. Any earlier value is enough to notice an emptied disk, so the owner {@linkplain #sync syncs} the first value
+ * of each member.
  *
  * <p>A missing, damaged or unreadable record means that the index is unknown, until the member reports it again.
  *
@@ -64,7 +64,7 @@ public final class PeerIndexFile implements AutoCloseable {
         return new PeerIndexFile(disk, path, identity, disk.exists(path) ? disk.open(path) : null);
     }
 
-    /** Reads the whole file if it exists, without changes, and returns the highest stored index of all members, 0 for none. */
+    /** Returns the highest stored index of all members, 0 for none. Reads the whole file if it exists, and does not change it. */
     static long highestIndex(final Disk disk, final Path path, final StorageIdentity identity) throws IOException {
         if (!disk.exists(path)) {
             return 0;
@@ -140,7 +140,7 @@ public final class PeerIndexFile implements AutoCloseable {
     }
 
     /**
-     * Stores the log index of a member. Call {@link #indexOf} or {@link #peerIds} before, so that the record is written to the correct slot.
+     * Stores the log index of a member. Call {@link #indexOf} or {@link #peerIds} first, so that the record is written to the correct slot.
      */
     public void write(final int peerId, final long heldIndex) throws IOException {
         if (file == null) {
@@ -164,7 +164,7 @@ public final class PeerIndexFile implements AutoCloseable {
         file.write((long) slot * StoredRecord.LENGTH, record.bytes());
     }
 
-    /** Makes all records durable, and the name of the file. */
+    /** Makes all records and the name of the file durable. */
     public void sync() throws IOException {
         if (file != null) {
             file.force();

@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * deleted. After a crash in between, recovery recognizes the files as leftovers. The deletions are not synced. If a power cut brings a file
  * back, it is again recognized as a leftover, because no later segment gets its number.
  *
- * <p>At most as many files are kept as the log itself has. So a log that is regularly compacted to the same size reuses all of them. The
- * disk use is highest directly before a compaction. The waiting files may use only a small part of the free space, because the next
- * snapshot needs space, too.
+ * <p>The number of waiting files is at most the number of files in the log. So a log that is regularly compacted to the same size reuses
+ * all of them. The disk use is highest directly before a compaction. The waiting files may use only a small part of the free space, because
+ * the next snapshot needs space, too.
  *
- * <p>Threading: the appender adds segments, the {@link SegmentAgent} does the steps, and either of them takes segments, one at a time.
+ * <p>Threading: the appender adds segments, and the {@link SegmentAgent} calls {@link #step}. Both may take segments, but not at the same
+ * time.
  */
 final class RetiredSegments {
     /** The waiting files may use the free space divided by this number. One file may always wait. */
@@ -66,7 +67,7 @@ final class RetiredSegments {
         return !waiting.isEmpty();
     }
 
-    /** Does a small step; returns whether there was one to do. */
+    /** Does a small step of the pending work. Returns false if there was no work. */
     boolean step() throws IOException {
         final LogSegment oldest = waiting.peek();
         final LogSegment begin = first;

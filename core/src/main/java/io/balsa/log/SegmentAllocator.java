@@ -19,22 +19,23 @@ import org.jspecify.annotations.Nullable;
  * there is one, see {@link StaleSectors}. Otherwise, it creates a file and fills it with zeroes.
  *
  * <p>The next file, the spare, is prepared in steps, at twice the rate of new entries. So it is ready when the active segment is half full,
- * and the change to the next segment needs no system call. Steps are short, so that the disk is soon free for a sync, and longer if more is
- * written meanwhile. An unfinished spare has a separate file name, or that of the old segment.
+ * and the change to the next segment needs no system call. Steps are short, so that the disk is soon free for a sync. They get longer if
+ * the log grows faster. An unfinished spare has a temporary file name, or still has the name of the old segment.
  *
  * <p>If the spare cannot be created, the allocator tries again later, whatever the reason: a full disk, a quota or too many open files. No
- * entry depends on the spare yet, and the log continues until it needs one. Only a failed sync stops the log, unless the disk is full.
+ * entry depends on the spare yet, and the log keeps working until it needs the spare. Only a failed sync stops the log, and only if the
+ * cause is not a full disk.
  *
- * <p>Entries that are appended together go into the same segment: a single entry, or all entries of a message, whose room is checked first.
- * If they are longer than a segment, this segment and all later ones become longer. A spare that is too short is replaced by a rename, so
- * the file named by the manifest always exists.
+ * <p>Entries that are appended together go into the same segment. This is a single entry, or all entries of a message. The caller first
+ * checks that there is room for them. If they are longer than a segment, this segment and all later ones become longer. A spare that is too
+ * short is replaced by a rename, so the file named by the manifest always exists.
  *
  * <p>Threading: safe for all threads. The {@link SegmentAgent} calls {@link #step}, and the appender calls the other methods.
  */
 final class SegmentAllocator {
     /** Smallest step: about one millisecond of work. A multiple of the unit of {@link StaleSectors}. */
     private static final int LEAST_STEP_BYTES = 2 * StaleSectors.BYTES_PER_PAGE;
-    /** Largest step: the size of the largest sync by default, so that the spare is ready in time even then. */
+    /** Largest step. It equals the largest sync with the default settings, so that the spare is ready in time even under full load. */
     private static final int MOST_STEP_BYTES = LogConfig.DEFAULT_BUFFER_BYTES;
     /** Number of steps to skip after a failure: some seconds if idle, a fraction of a second under load. */
     private static final int STEPS_BEFORE_RETRY = 32;
@@ -177,7 +178,8 @@ final class SegmentAllocator {
         final int needed = SegmentLayout.fileLength(frameBytes);
         if (needed > segmentBytes) {
             if (isKeptFromCut && unfinished != null) {
-                // This file may be the only room for the next election, and the disk may have none for a longer one.
+                // This file may be the only room for the next election, and the disk may have no space for a longer
+                // file.
                 refusal = null;
                 laySpare();
             }
@@ -244,12 +246,12 @@ final class SegmentAllocator {
     }
 
     /**
-     * Durably makes a segment the last one. Updates the manifest first, then removes the spare and all later segments. This is done in one
-     * call, because the next spare gets the number of the first removed segment.
+     * Durably makes a segment the last one. Updates the manifest first, then removes the spare and all later segments. Both steps happen in
+     * one call, because the next spare gets the number of the first removed segment.
      *
      * @param sequence number of the segment
-     * @param lastIndex last index that it keeps
-     * @param later the segments after it
+     * @param lastIndex last index that the segment keeps
+     * @param later the segments after that segment
      */
     synchronized void cut(final long sequence, final long lastIndex, final LogSegment[] later) throws IOException {
         manifest.cut(sequence, lastIndex);
@@ -288,7 +290,7 @@ final class SegmentAllocator {
         takeKept();
     }
 
-    /** Uses the file that a cut in an earlier process has kept, whatever the segment size is now: see {@link #remove}. */
+    /** Uses the file that a cut kept before the last restart, even if the segment size has changed since then: see {@link #remove}. */
     synchronized void continueKept() throws IOException {
         if (disk.exists(keptPath())) {
             takeKept();
@@ -307,8 +309,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Durably lets an empty log with one segment continue after another entry, in the same file. The segment loses its header first, because the
-     * header names the old start. Only the last file may have no header, so later files are removed before.
+     * Durably changes the start index of an empty log that has one segment, and keeps its file. The segment loses its header first, because
+     * the header names the old start. Only the last file may have no header, so later files are removed first.
      */
     synchronized void restart(final LogSegment only, final long index, final long term) throws IOException {
         cut(only.sequence(), only.firstIndex() - 1, new LogSegment[0]);
@@ -318,7 +320,7 @@ final class SegmentAllocator {
         taken = only;
     }
 
-    /** Closes the spare. Its file remains if it is complete, or if a cut has kept it: the log still needs that room after a start. */
+    /** Closes the spare. Its file remains if it is complete, or if a cut has kept it: the log still needs that room after a restart. */
     synchronized void close() {
         final LogSegment finished = spare;
         if (finished != null) {

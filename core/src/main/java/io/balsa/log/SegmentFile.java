@@ -131,7 +131,7 @@ final class SegmentFile {
         return buffer;
     }
 
-    /** Returns the same memory for a channel. Only while pinned. */
+    /** Returns the same memory as a {@code ByteBuffer}, for channel I/O. Only while pinned. */
     ByteBuffer bytes() {
         return bytes;
     }

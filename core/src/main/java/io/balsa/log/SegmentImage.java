@@ -12,12 +12,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Reads whole segments into memory, one after another. Sectors that were never written are returned as zeroes.
  *
- * <p>A reused file still holds sectors of an earlier segment. This class sets those to zero, so that no other class needs to know about
- * {@link StaleSectors}. It does so only after the last entry. A complete entry is valid, even if one of its sectors happens to equal the
- * old one.
+ * <p>A reused file still holds sectors of an earlier segment. This class sets these sectors to zero, so that no other class needs to know
+ * about {@link StaleSectors}. It does so only after the last entry. A complete entry is valid, even if one of its sectors happens to equal
+ * the old one.
  *
  * <p>The class reads the file instead of mapping it. For a single pass over a log, page faults cost several times as much as reads and
- * checksums together. And if the disk fails, a read throws an exception, while a mapping ends the process.
+ * checksums together. And if the disk fails, a read throws an exception, while access to a mapping crashes the process.
  *
  * <p>Threading: one owner. Ownership: the result of {@link #buffer} is borrowed until the next {@link #read}.
  */

@@ -75,7 +75,10 @@ final class SegmentLayout {
         return FileNumber.of(sequence, DIGITS) + SUFFIX;
     }
 
-    /** Returns the name of the file that a cut keeps for a later segment. Unlike other unfinished files, it already has all its disk space. */
+    /**
+     * Returns the name of a file that is kept after a cut, to become a later segment. Unlike other unfinished files, this file already has
+     * all its disk space allocated.
+     */
     static String keptName(final long sequence) {
         return fileName(sequence) + ".cut" + UNFINISHED_SUFFIX;
     }

@@ -33,7 +33,7 @@ final class SegmentList {
         return current[current.length - 1];
     }
 
-    /** Returns the segment with an entry that must be in the log. */
+    /** Returns the segment that contains an entry. The entry must be in the log. */
     LogSegment holding(final long index) {
         final LogSegment[] current = segments;
         return current[positionOf(current, index)];

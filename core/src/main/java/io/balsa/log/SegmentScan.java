@@ -58,8 +58,8 @@ final class SegmentScan {
     }
 
     /**
-     * Returns whether the entries are followed by a complete entry that does not fit, which is damage. If the entry fits, now that
-     * unwritten sectors are zero, it is a torn write.
+     * Returns whether the entries are followed by a complete entry with the wrong index or term, which is damage. If a complete entry with
+     * the right index and term appears once the unwritten sectors are zero, it is a torn write.
      */
     boolean endsBeforeAnother() {
         return isFrame(end) && !follows();

@@ -148,7 +148,7 @@ public final class SegmentedLog implements LogStore {
         retired.reuse(reuse);
     }
 
-    /** Returns the length of the files whose entries are all up to an index, in bytes. Any thread. */
+    /** Returns the total length of the files that contain only entries up to an index, in bytes. Any thread. */
     public long bytesUntil(final long index) {
         return segments.bytesUntil(index);
     }

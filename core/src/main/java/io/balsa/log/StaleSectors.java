@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>A new file contains only zeroes, so recovery can see which sectors were never written. In a reused file, such a sector still has its
  * old content: it is stale. So this class stores a checksum of each old sector in the same file. Readers of the segment treat a sector as
- * zero if it still matches its checksum; see {@link SegmentImage}. This costs one read of the file, and one written byte for each 128 bytes
+ * zero if it still matches its checksum; see {@link SegmentImage}. This needs one read of the file, and writes one byte for every 128 bytes
  * of the file.
  *
  * <pre>
@@ -28,8 +28,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +---------------+--------------------+------------------+----------------------+
  * </pre>
  *
- * <p>The checksums themselves are not protected. If one is damaged, its sector looks written. Recovery then reports it as damage, as for
- * any other sector after the last entry.
+ * <p>The checksums themselves are not protected. If one is damaged, its sector looks written. Recovery then reports it as damage, like any
+ * other written sector after the last entry.
  *
  * <p>Threading: one owner at a time.
  */

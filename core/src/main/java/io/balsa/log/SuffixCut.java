@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>New entries are appended only afterwards. After a crash in step 1, there is no valid record, and the log is unchanged. After a crash
- * in step 2, recovery finds the record and repeats step 2, whatever the state of the removed bytes and files. After a crash in step 3, the
- * log is already cut. The record is then invalid, or removes nothing.
+ * in step 2, recovery finds the record and repeats step 2, regardless of how far step 2 had got. After a crash in step 3, the log is
+ * already cut. The record is then invalid, or removes nothing.
  *
  * @param fromIndex first removed index
  * @param fromOffset offset of its frame

@@ -16,7 +16,7 @@ public enum SyncPolicy {
     /**
      * An entry counts as stored after it was written to the operating system.
      *
-     * <p>After the end of the process, every acknowledged entry still exists. After a power cut, the newest entries may be lost, and the
+     * <p>If only the process crashes, every acknowledged entry still exists. After a power cut, the newest entries may be lost, and the
      * restarted node does not know that it acknowledged them. If this node then votes, entries acknowledged by a majority can be lost, even
      * if the other nodes kept their power. So after a power cut, replace the node, or restart all nodes from a backup. Use this policy only
      * for caches and tests.

@@ -9,10 +9,10 @@ import org.agrona.DirectBuffer;
 /**
  * Distinguishes damage from a write that a power cut has interrupted.
  *
- * <p>Before the write, the file contained zeroes, or {@link SegmentImage} makes it look so. After a torn write, some pieces are there, in
- * any order, and the others are zero. So if an incomplete entry has a zero piece, it is torn. Complete entries after it prove nothing,
- * because one write contains many entries. If no piece is zero, the checksum is wrong and a complete entry follows, then the entry is
- * damaged.
+ * <p>Before the write, the file contained zeroes. In a reused file, {@link SegmentImage} returns the old sectors as zeroes. After a torn
+ * write, some pieces are there, in any order, and the others are zero. So if an incomplete entry has a zero piece, it is torn. Complete
+ * entries after it prove nothing, because one write contains many entries. An entry is damaged if its checksum is wrong, none of its pieces
+ * is zero, and a complete entry follows it.
  *
  * <p>A piece has {@link #PIECE_LENGTH} bytes, which is less than a sector. A disk writes whole sectors, but Linux allows changes to a page
  * while the disk reads it from memory. So a sector can contain only part of the next entries, in units of a cache line.
@@ -68,7 +68,7 @@ final class TornTail {
         return NONE;
     }
 
-    /** Returns whether a piece of the frame at {@code offset} was never written. The length field gives the end of the frame. */
+    /** Returns whether a piece of the frame at {@code offset} was never written. The end of the frame is taken from its length field. */
     private static boolean lacksPiece(final DirectBuffer buffer, final int offset, final int capacity) {
         if (isZero(buffer, offset, pieceEnd(offset))) {
             return true;

@@ -3,7 +3,7 @@
  *
  * <p>{@link io.balsa.log.DataDirectory} opens everything. {@link io.balsa.log.SegmentedLog} is the log. {@link io.balsa.log.LogSyncAgent}
  * syncs it, while a {@link io.balsa.log.SegmentAgent} prepares its next segment. {@link io.balsa.log.LogInspector} and
- * {@link io.balsa.log.DirectoryInspector} inspect the files without changes. {@link io.balsa.log.LogRepair} repairs a damaged log.
+ * {@link io.balsa.log.DirectoryInspector} inspect the files without changing them. {@link io.balsa.log.LogRepair} repairs a damaged log.
  *
  * <h2>Terms</h2>
  *
@@ -19,27 +19,27 @@
  *
  * <p>The log grows at the end of the active segment, through an {@link io.balsa.log.AppendBuffer}. A {@link io.balsa.log.SuffixCut} removes
  * entries at the end. Entries at the start are removed in whole segments. The appender stops using them at once. The segment agent first
- * updates the {@link io.balsa.log.LogManifest}, and then reuses or deletes the files, one step at a time. To replace the log after a
- * snapshot, a single durable write of the manifest names a new, empty segment as the first one. If the manifest is lost, the newest
- * snapshot shows which segments belong to the log ({@link io.balsa.log.NewestSnapshot}).
+ * updates the {@link io.balsa.log.LogManifest}, and then reuses or deletes the files, one step at a time. After a snapshot is installed, a
+ * single durable write of the manifest replaces the log. It names a new, empty segment as the first one. If the manifest is lost, the
+ * newest snapshot shows which segments belong to the log ({@link io.balsa.log.NewestSnapshot}).
  *
  * <p>A new file is expensive, because it must first be filled with zeroes. These zeroes show recovery which sectors were never written. So
  * the log reuses old files as they are, and instead stores checksums of their old sectors ({@link io.balsa.log.StaleSectors}), one byte for
  * each 128 bytes. {@link io.balsa.log.SegmentImage} then returns those sectors as zeroes. An old entry cannot be mistaken for a new one,
  * because its index is lower than all new ones. Other readers stop at the end of the written entries.
  *
- * <p>Segments have the configured size. One is longer if a single message or entry needs that, because other nodes may have other settings.
- * If the next segment cannot be created, for example because the disk is full, the log tries again later. It rejects entries only when the
- * active segment is full.
+ * <p>Segments have the configured size. A segment is longer if a single message or entry needs more room. This can happen because other
+ * nodes may have different settings. If the next segment cannot be created, for example because the disk is full, the log tries again
+ * later. It rejects entries only when the active segment is full.
  *
  * <h2>Two syncs at a time</h2>
  *
  * <p>A disk can accept the data of one sync while it completes another. So {@link io.balsa.log.LogSyncAgent} may have two threads. The sync
  * that started later covers everything that the earlier one does, so its success answers the requests of both.
  *
- * <p>Each of the two threads needs its own file descriptor ({@link io.balsa.disk.TwoDescriptorFile}), opened before the first write. Linux reports a
- * write error only once to each descriptor. With a shared one, the first sync to end would get the error, and the other one would report
- * lost bytes as durable. After a failure, no request is answered any more, whatever the other sync reports.
+ * <p>Each of the two threads needs its own file descriptor ({@link io.balsa.disk.TwoDescriptorFile}), opened before the first write. Linux
+ * reports a write error only once to each descriptor. With a shared descriptor, the first sync to end would get the error, and the other
+ * one would report lost bytes as durable. After a failure, no request is answered any more, whatever the other sync reports.
  *
  * <p>The order of writes is the same as with one thread. The hard state is synced before the log, by one thread at a time. The header of a
  * segment is written after the entries of the previous one are durable. A cut waits for both syncs.
@@ -61,11 +61,11 @@
  *                    manifest; then delete files that do not belong to the log
  * </pre>
  *
- * <p>Recovery writes such entries again because of failed syncs. After one, the page cache of Linux may hold bytes that are not on the disk
- * but count as saved. The next process would read them, and a sync alone would not write them.
+ * <p>Recovery writes such entries again because of failed syncs. After a failed sync, the page cache of Linux may hold bytes that are
+ * marked as saved, but are not on the disk. The next process would read them, and a sync alone would not write them.
  *
- * <p>After each sync, and before it is reported to anyone, the manifest is updated by a single store into memory that is shared with the page
- * cache ({@link io.balsa.disk.DiskWord}). A write call would delay the next sync, and another sync would double the cost.
+ * <p>The manifest is updated after each sync, before the sync is reported. The update is a single store into memory that is shared with the
+ * page cache ({@link io.balsa.disk.DiskWord}). A write call would delay the next sync, and another sync would double the cost.
  *
  * <h2>How bytes reach the disk</h2>
  *
@@ -81,11 +81,11 @@
  * <h2>What recovery can and cannot detect</h2>
  *
  * <ul>
- *   <li>After the process has ended, the manifest is exact. Every entry up to it must be valid; otherwise the node does not start. Invalid
- *       bytes after it were never acknowledged.
- *   <li>After a power cut, the manifest is at most a second old. Up to it, the same rule applies. After it, valid entries are kept. The first
- *       invalid entry is removed if it is the last one or a piece of it is missing ({@link io.balsa.log.TornTail}). Otherwise, the node
- *       does not start.
+ *   <li>If only the process has ended, the durable index in the manifest is exact. Every entry up to that index must be valid; otherwise
+ *       the node does not start. Invalid bytes after that index were never acknowledged.
+ *   <li>After a power cut, the manifest is at most a second old. The same rule applies up to its durable index. After that index, valid
+ *       entries are kept. The first invalid entry is removed if it is the last one or a piece of it is missing
+ *       ({@link io.balsa.log.TornTail}). Otherwise, the node does not start.
  *   <li>So for entries of the last second before a power cut, recovery cannot always distinguish damage from a torn write. If such an entry
  *       is damaged, it counts as torn if it is the last one or has a piece of zeroes. In a reused file, it also counts as torn if one of
  *       its sectors equals the old content. The node reports what it removed ({@link io.balsa.log.CutTail}).

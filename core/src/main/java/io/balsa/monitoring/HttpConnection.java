@@ -24,7 +24,7 @@ final class HttpConnection implements AutoCloseable {
 
     private final SocketChannel channel;
     private final SelectionKey key;
-    /** Direct memory for the socket. Without it, Java would allocate some, but the state machine may use all of it. */
+    /** Direct memory for the socket. It is allocated in advance, because the state machine may later use all available direct memory. */
     private final ByteBuffer transfer;
 
     private final ByteBuffer request = ByteBuffer.allocate(MAX_REQUEST_BYTES);

@@ -15,7 +15,7 @@ public sealed interface Metric {
     String help();
 
     /**
-     * A total that only increases, until the node starts again.
+     * A total that only increases, until the node restarts.
      *
      * @param name name, which ends with {@code _total}
      * @param help explanation for an operator

@@ -38,7 +38,7 @@ public final class MetricsText {
         text.append("\n# TYPE ").append(metric.name()).append(' ').append(type).append('\n');
     }
 
-    /** Appends the number of times up to each limit, as the format requires. */
+    /** Appends the cumulative count for each bucket, as the format requires. */
     private static void append(
             final StringBuilder text, final String name, final String label, final TimeDistribution times) {
         for (int bucket = 0; bucket < TimeDistribution.BUCKETS; bucket++) {

@@ -20,8 +20,8 @@ import org.agrona.CloseHelper;
 /**
  * A small HTTP server for monitoring systems. It only answers GET requests, and each connection has one request.
  *
- * <p>The number of connections, the length of a request and its duration are limited. If there are too many connections, a new one replaces
- * the oldest. So clients that send or read nothing cannot block the others, such as health checks.
+ * <p>The server limits the number of connections, and the length and duration of each request. If there are too many connections, a new one
+ * replaces the oldest. So clients that send or read nothing cannot block the others, such as health checks.
  *
  * <p>Threading: the server has one thread of its own. Any thread may close it.
  */

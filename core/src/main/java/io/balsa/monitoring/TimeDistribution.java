@@ -35,7 +35,7 @@ public final class TimeDistribution {
     /** Number of buckets, including the last one, which has no limit. */
     public static final int BUCKETS = LIMITS_NS.length + 1;
 
-    /** The distribution without any times. */
+    /** The empty distribution. */
     public static final TimeDistribution EMPTY = new TimeDistribution(new long[BUCKETS], 0);
 
     private final long[] counts;
@@ -44,20 +44,20 @@ public final class TimeDistribution {
     /**
      * Creates a distribution.
      *
-     * @param counts number of times per bucket; the array must not be changed later
-     * @param sumNs sum of all times in nanoseconds
+     * @param counts number of samples per bucket; the array must not be changed later
+     * @param sumNs sum of all durations in nanoseconds
      */
     TimeDistribution(final long[] counts, final long sumNs) {
         this.counts = counts;
         this.sumNs = sumNs;
     }
 
-    /** Creates a distribution from the number of times in each bucket. {@link #sumNs} is then 0, because it is not known. */
+    /** Creates a distribution from the number of samples in each bucket. {@link #sumNs} is then 0, because it is not known. */
     public static TimeDistribution ofCounts(final long[] counts) {
         return new TimeDistribution(Arrays.copyOf(counts, BUCKETS), 0);
     }
 
-    /** Returns the bucket for a time. */
+    /** Returns the bucket for a duration. */
     static int bucketOf(final long timeNs) {
         int bucket = 0;
         while (bucket < LIMITS_NS.length && timeNs > LIMITS_NS[bucket]) {
@@ -66,34 +66,36 @@ public final class TimeDistribution {
         return bucket;
     }
 
-    /** Returns the longest time of a bucket in seconds, inclusive, as Prometheus writes it: {@code 0.005}, or {@code +Inf} for the last one. */
+    /**
+     * Returns the upper limit of a bucket in seconds, inclusive, as Prometheus writes it: {@code 0.005}, or {@code +Inf} for the last one.
+     */
     public static String limitSeconds(final int bucket) {
         return bucket < LIMITS_NS.length
                 ? BigDecimal.valueOf(LIMITS_NS[bucket], 9).stripTrailingZeros().toPlainString()
                 : "+Inf";
     }
 
-    /** Returns the number of times in a bucket. */
+    /** Returns the number of samples in a bucket. */
     public long count(final int bucket) {
         return counts[bucket];
     }
 
-    /** Returns the number of times in all buckets up to this one. */
+    /** Returns the number of samples in all buckets up to this one. */
     public long countUpTo(final int bucket) {
         return Arrays.stream(counts, 0, bucket + 1).sum();
     }
 
-    /** Returns the number of all times. */
+    /** Returns the total number of samples. */
     public long count() {
         return countUpTo(BUCKETS - 1);
     }
 
-    /** Returns the sum of all times in nanoseconds. */
+    /** Returns the sum of all durations in nanoseconds. */
     public long sumNs() {
         return sumNs;
     }
 
-    /** Returns the times that were added since an earlier reading of the same histogram. */
+    /** Returns the samples that were added since an earlier reading of the same histogram. */
     public TimeDistribution since(final TimeDistribution earlier) {
         final long[] added = new long[BUCKETS];
         Arrays.setAll(added, bucket -> counts[bucket] - earlier.counts[bucket]);
@@ -101,10 +103,10 @@ public final class TimeDistribution {
     }
 
     /**
-     * Estimates a percentile of the times. Within a bucket, it assumes that times are evenly distributed.
+     * Estimates a percentile. Assumes that the samples in each bucket are evenly distributed.
      *
      * @param part the percentile as a fraction, 0 to 1, for example 0.99
-     * @return nanoseconds; 0 if there are no times, and the highest limit if the result is above it
+     * @return nanoseconds; 0 if there are no samples, and the highest limit if the result is above it
      */
     public long quantileNs(final double part) {
         final double rank = part * count();

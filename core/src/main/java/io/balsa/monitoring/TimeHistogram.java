@@ -15,7 +15,7 @@ public final class TimeHistogram {
     /** Creates an empty histogram. */
     public TimeHistogram() {}
 
-    /** Records one time, in nanoseconds. */
+    /** Records one duration, in nanoseconds. */
     public void record(final long timeNs) {
         record(timeNs, 1);
     }
@@ -33,7 +33,7 @@ public final class TimeHistogram {
         sumNs.setRelease(sumNs.getPlain() + timeNs * count);
     }
 
-    /** Returns the number of times in a bucket. */
+    /** Returns the number of samples in a bucket. */
     public long count(final int bucket) {
         return counts.getAcquire(bucket);
     }

@@ -17,7 +17,7 @@ public record Announcement(int nodeId, long generation, String address) {
     /** Length of the longest address in UTF-8. It is enough for every host name that a name server accepts. */
     public static final int MAX_ADDRESS_BYTES = AnnouncementEncoder.addressLength();
 
-    /** Returns whether the numbers are in their ranges and the address is not too long. The receiver checks its form. */
+    /** Returns whether the numbers are in their ranges and the address is not too long. The receiver checks the format of the address. */
     public boolean isInRange() {
         return nodeId > 0
                 && generation >= FROM_SETTINGS

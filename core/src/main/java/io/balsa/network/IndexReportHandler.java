@@ -7,14 +7,17 @@ package io.balsa.network;
  * <p>Threading: the transport's thread.
  */
 public interface IndexReportHandler {
-    /** The command version that a witness reports. It is above all real ones, because a witness applies no commands and so accepts any. */
+    /**
+     * The command version that a witness reports. It is higher than all real versions, because a witness applies no commands, and so
+     * accepts any version.
+     */
     int WITNESS = 65_535;
 
     /** A connection to a peer is ready. Messages that are sent now arrive before all others. */
     void onPeerConnected(int peerId);
 
     /**
-     * A peer reports the state of its own log, and how much of the log this node has had.
+     * A peer reports the state of its own log, and the highest index that this node once reported to it.
      *
      * @param heldIndex up to this index, the peer has the log on disk and knows that it is committed
      * @param rememberedIndex the highest {@code heldIndex} that the peer has ever received from this node, 0 for none

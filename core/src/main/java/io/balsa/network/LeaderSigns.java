@@ -11,7 +11,7 @@ import io.balsa.consensus.RaftInput;
  *
  * <p>Only a leader sends append requests, so their bytes always show that it is alive. Parts of snapshots also come from other members,
  * such as a former leader. So after each append or heartbeat of the leader, only a few parts count as a sign that it is alive. Otherwise,
- * the node would elect no other leader until it has the whole snapshot.
+ * the node would not start an election until it has the whole snapshot.
  *
  * <p>Threading: the transport's thread. Allocates nothing.
  */

@@ -66,8 +66,8 @@ final class MessageSender {
      * Sends the message, followed by more bytes.
      *
      * @param body bytes from position to limit, which have their own checksums
-     * @return false if the message was not accepted: the peer is not connected, its queue is full, or its protocol version lacks this
-     *     message
+     * @return false if the message was not accepted: the peer is not connected, its queue is full, or its protocol version does not support
+     *     this message
      */
     boolean send(final int peerId, final ByteBuffer body) {
         final int version = transport.version(peerId);

@@ -4,8 +4,8 @@ import io.balsa.log.Origin;
 import org.agrona.DirectBuffer;
 
 /**
- * Filters out messages that are about the log of another cluster with the same id, so that the core does not see them. The defaults are for
- * groups without origins, and accept all messages. {@link PeerOrigins} contains the rules for the others.
+ * Filters out messages that refer to the log of another cluster with the same id, so that the core does not see them. The default methods
+ * accept all messages, and are for groups without origins. {@link PeerOrigins} implements the rules for groups with origins.
  *
  * <p>Threading: the transport's thread.
  */
@@ -53,7 +53,7 @@ public interface OriginRules {
         return true;
     }
 
-    /** Does the same as {@link #mayFollow} for several entries of one term. The logs may start to differ among them. */
+    /** Does the same as {@link #mayFollow} for several entries of one term. The logs may start to differ at any of these entries. */
     default boolean mayTake(final int leaderId, final long prevIndex, final long entriesTerm, final int entryCount) {
         return true;
     }

@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
 
-/** Finds the address that this machine has in the network of another one, and recognizes addresses that no other machine can use. */
+/** Finds the address at which another machine sees this machine. Also recognizes addresses that no other machine can use. */
 public final class OwnHost {
     private OwnHost() {}
 
@@ -43,7 +43,7 @@ public final class OwnHost {
 
     /**
      * Returns whether a host refers to the local machine wherever it is used. The only such name is {@code localhost}. On Debian, the name
-     * of a machine has a loopback address, but only on that machine.
+     * of a machine resolves to a loopback address, but only on that machine.
      *
      * @param address the address of the host on this machine
      */

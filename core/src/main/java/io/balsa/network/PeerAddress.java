@@ -1,7 +1,7 @@
 package io.balsa.network;
 
 /**
- * The address of a member, for the other members.
+ * The address at which the other members reach a member.
  *
  * @param nodeId id of the member, from 1
  * @param host host name or IP address; a name is resolved again for every connection

@@ -38,7 +38,7 @@ public final class PeerMessage {
     /** The highest value of the setting for the bytes of entries in one append request. */
     public static final int MAX_APPEND_BYTES = 16 << 20;
     /**
-     * Length of the longest message in bytes. Every node accepts messages up to this length, whatever its own settings are, because the
+     * Length of the longest message in bytes. Every node accepts messages up to this length, regardless of its own settings, because the
      * settings of the nodes may differ.
      */
     public static final int MAX_LENGTH = maxAppendLength(MAX_APPEND_BYTES, EntryFrame.MAX_PAYLOAD_LENGTH);
@@ -84,8 +84,8 @@ public final class PeerMessage {
     }
 
     /**
-     * Returns whether any of three terms, indexes or ids is negative or extremely high. No cluster reaches such high values, and a node
-     * that accepted one could not count any further.
+     * Returns whether any of three terms, indexes or ids is negative or extremely high. No cluster reaches such high values, and accepting
+     * one would make the node's counters overflow.
      */
     static boolean isOutOfRange(final long a, final long b, final long c) {
         return (a | b | c) >>> NUMBER_BITS != 0;

@@ -5,7 +5,7 @@ import io.balsa.log.Origin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The origin of another member's log, as it was sent on the present connection, compared with that of this node's log. See
+ * Holds the origin that a peer has sent on the current connection, and compares it with the origin of this node's log. See
  * {@link PeerOrigins}.
  *
  * <p>Threading: the consensus duty cycle.
@@ -61,7 +61,7 @@ final class PeerOrigin {
         return hasSpoken;
     }
 
-    /** Returns whether the peer has received this node's present origin. */
+    /** Returns whether the peer has received this node's current origin. */
     boolean isTold() {
         return toldChange == own.changeCount();
     }
@@ -108,8 +108,8 @@ final class PeerOrigin {
     }
 
     /**
-     * Returns whether the log without an origin may have contained the origin of the other log. An older release may have removed that
-     * entry from its log.
+     * For two logs of which only one has an origin: returns whether the other log may once have contained that origin. An older release may
+     * have deleted the entry.
      */
     private boolean isUnseen() {
         return own.get().isKnown()

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  *   not committed   another              OPEN       a normal conflict, which Raft resolves
  * </pre>
  *
- * <p>If two logs have different origins, all their entries differ, starting at the lower of the two origin indexes. If such an entry still
- * has the same index and term in both logs, the logs are foreign to each other.
+ * <p>If two logs have different origins, all their entries differ from the lower of the two origin indexes on. If such an entry has the
+ * same index and term in both logs anyway, the logs are foreign to each other.
  *
  * <p>In two cases an origin is unknown, and the logs are assumed to be the same. The peer may use a protocol version without origins. Or an
  * older release may have deleted the entry with the origin.
@@ -105,7 +105,10 @@ public final class PeerOrigins implements OriginRules {
         return peer != null && peer.kinship() == Kinship.FOREIGN;
     }
 
-    /** Returns whether a peer's log belongs to this node's log, as far as known. Only then do its indexes have a meaning for this node. */
+    /**
+     * Returns whether a peer's log belongs to this node's log, as far as this node knows. Only then are the peer's indexes meaningful for
+     * this node.
+     */
     public boolean isSame(final int peerId) {
         final PeerOrigin peer = peer(peerId);
         return peer == null || peer.kinship() == Kinship.SAME;
@@ -149,8 +152,8 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns whether this node knows another leader of the same term, with another origin. Each start of the cluster elects its own leaders.
-     * A node without a committed origin may hear both, and stays with the first one.
+     * Returns whether this node knows another leader of the same term, with another origin. Each start of the cluster elects its own
+     * leaders. A node without a committed origin may hear from both leaders, and keeps following the first one.
      */
     private boolean isRival(final int leaderId, final long leaderTerm) {
         final int knownId = raft.leaderId();

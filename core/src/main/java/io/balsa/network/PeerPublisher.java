@@ -26,13 +26,14 @@ import java.util.function.IntPredicate;
  * this interface needs only the other methods.
  *
  * <p>An append request consists of a new head and of the entries' bytes, exactly as the log stores them. The transport sends both with one
- * write. Entries are never encoded again, so they keep the leader's checksums. Only a witness gets others, see {@link WitnessEntries}.
+ * write. Entries are never encoded again, so they keep the leader's checksums. Only a witness gets modified entries, see
+ * {@link WitnessEntries}.
  *
  * <p>Threading: the thread that calls the transport. Ownership: all buffers belong to this object or to the log, and no caller gets them.
  * Allocates nothing after construction, except while the buffer for witnesses grows.
  */
 public class PeerPublisher {
-    /** Length of the longest head of a message, which is that of an append request. */
+    /** Length of the longest head of a message, which is the head of an append request. */
     static final int MAX_HEAD_LENGTH = PeerMessage.BLOCK_OFFSET + AppendRequestEncoder.BLOCK_LENGTH;
 
     private final LogStore log;
@@ -83,7 +84,10 @@ public class PeerPublisher {
         return PeerMessage.maxAppendLength(maxAppendBytes, maxPayloadLength);
     }
 
-    /** Sends no payloads to some peers. The predicate must be true only for a peer that has reported to be a witness, on its current connection. */
+    /**
+     * Selects the peers that get entries without payloads. The predicate must be true only for a peer that has reported on its current
+     * connection that it is a witness.
+     */
     public void withholdPayloadsFrom(final IntPredicate witnesses) {
         isWitness = witnesses;
     }

@@ -24,7 +24,7 @@ public record ProtocolVersions(int oldest, int newest) {
     public static final int LOG_ORIGINS = 3;
     /** From this version on, a node reads the limit for responses from the log. */
     public static final int RESPONSE_LIMIT = 3;
-    /** From this version on, a node reads the version of commands from the log and from snapshots. */
+    /** From this version on, a node reads the command version from the log and from snapshots. */
     public static final int COMMAND_VERSIONS = 3;
     /** From this version on, a voter respects the lease of a leader. */
     public static final int LEASES = 3;
@@ -34,7 +34,7 @@ public record ProtocolVersions(int oldest, int newest) {
     public static final int ANNOUNCEMENTS = 5;
     /** From this version on, nodes report their zones, and read the rule that commits need two zones from the log and from snapshots. */
     public static final int ZONES = 6;
-    /** From this version on, a leader recognizes witnesses, and follows the rules for changes of a membership that has some. */
+    /** From this version on, a leader recognizes witnesses, and follows the rules for changing a membership that has witnesses. */
     public static final int WITNESSES = 7;
 
     /** The versions that this release supports. */

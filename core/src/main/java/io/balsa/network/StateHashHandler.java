@@ -1,7 +1,7 @@
 package io.balsa.network;
 
 /**
- * Receives the hashes that other members take of their states.
+ * Receives the hashes that other members compute of their states.
  *
  * <p>Threading: the transport's thread.
  */

@@ -38,15 +38,15 @@ public interface Transport extends AutoCloseable {
      * Replaces the nodes with which this node keeps connections. A connection stays open if only the address of its node changes. By default,
      * a transport keeps the nodes with which it was opened.
      *
-     * @param peers may include this node. The connection with any other node is closed, without a call of the handler
+     * @param peers may include this node. Connections to all other nodes are closed, and the handler is not notified
      */
     default void setPeers(final Collection<PeerAddress> peers) {
         // Optional: without it, all members must be in the settings.
     }
 
     /**
-     * Reports the address of this node to each peer that is not connected, again and again until it is. The peer may not know this node, or may
-     * look for it at a former address.
+     * Reports the address of this node to each peer that is not connected, and repeats this until the peer is connected. The peer may not
+     * know this node, or may look for it at a former address.
      */
     default void introduce(final Announcement own) {
         // Optional: without it, all members must be in the settings.

@@ -11,8 +11,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Copies entries into the form that a witness stores. Membership changes and the starts of terms, which contain the origin of the log, stay as
- * they are. Each other entry becomes an empty one of the type {@link EntryType#WITHHELD}.
+ * Copies entries into the form that a witness stores. Membership changes and the starts of terms, which contain the origin of the log, stay
+ * as they are. Every other entry becomes an empty entry of the type {@link EntryType#WITHHELD}.
  *
  * <p>The leader does this to save bandwidth. The witness does it again, because the leader may not know yet that it is a witness.
  *
@@ -29,7 +29,7 @@ final class WitnessEntries {
     private ByteBuffer bytes = ByteBuffer.allocateDirect(0);
     private UnsafeBuffer buffer = new UnsafeBuffer(bytes);
 
-    /** Returns the bytes to send for entries of the log. Damaged ones stay as they are, because a new seal would hide the damage. */
+    /** Returns the bytes to send for entries of the log. Damaged entries stay as they are, because a new seal would hide the damage. */
     ByteBuffer toSend(final LogRange range) {
         crc.reset();
         crc.update(range.bytes());

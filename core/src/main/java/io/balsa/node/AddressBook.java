@@ -10,30 +10,35 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses of the nodes of a cluster: those in the settings, and those that nodes have announced. An announcement replaces the settings.
+ * The addresses of the nodes of a cluster: those in the settings, and those that nodes have announced. An announced address takes
+ * precedence over the settings.
  *
- * <p>Each node decides its own address. It announces the address with a generation, and the highest generation is valid. So all members
- * that have exchanged their announcements know the same addresses, whatever the order of the messages was.
+ * <p>Each node decides its own address. It announces the address with a generation number, and the highest generation wins. So all members
+ * that have exchanged their announcements know the same addresses, regardless of the order of the messages.
  *
- * <p>The settings of a node that has joined may lack a member, and this member may announce nothing. So members also pass on the addresses
- * in their settings, with the generation {@link Announcement#FROM_SETTINGS}. These never replace the settings of the receiver.
+ * <p>A node that joined later may not have a member in its settings, and that member may not announce its address. So members also pass on
+ * the addresses in their settings, with the generation {@link Announcement#FROM_SETTINGS}. These never replace the settings of the
+ * receiver.
  *
- * <p>Announcements are not in the log. The log needs a majority. But if most nodes have moved, they can connect only after they know the
- * new addresses. A wrong address does not endanger the data, because both sides of a connection check each other's ids.
+ * <p>Announcements are not in the log, because the log needs a connected majority. If most nodes have moved, they can connect only after
+ * they know the new addresses. A wrong address does not endanger the data, because both sides of a connection check each other's ids.
  *
  * <p>Threading: one thread.
  */
 final class AddressBook {
-    /** Maximum number of announcements. Those of former members are kept while there is space, so that their ids are not used again. */
+    /**
+     * Maximum number of announcements. The announcements of former members are kept while there is space, so that their ids are not used
+     * again.
+     */
     static final int CAPACITY = 128;
 
-    /** Address in a record that only says that an id is taken. Every real address replaces it. */
+    /** Placeholder address for a record that only reserves an id. Every real address replaces it. */
     static final String UNKNOWN = "";
 
     private final NodeConfig config;
     private final IntPredicate isNeeded;
     private final NavigableMap<Integer, Announcement> announced = new TreeMap<>();
-    /** The newest announcement of another address for this node, null for none. */
+    /** The newest announcement that gives a different address for this node, null for none. */
     private @Nullable Announcement rival;
 
     private int changeCount;
@@ -75,8 +80,8 @@ final class AddressBook {
     }
 
     /**
-     * Returns what this node passes on: all announcements, and the addresses of the other members that have none. Returns nothing if no node
-     * has announced an address, because all nodes then have all members in their settings.
+     * Returns what this node forwards: all announcements, and the configured addresses of the other members that have not announced one.
+     * Returns nothing if no node has announced an address, because all nodes then have all members in their settings.
      */
     List<Announcement> toPassOn(final IntPredicate isMember) {
         final List<Announcement> all = new ArrayList<>();
@@ -149,7 +154,7 @@ final class AddressBook {
 
     /**
      * Handles a conflict: the members have a different address for this node. If this node announces an address, it does so again with a
-     * higher generation. Otherwise it may be a node that was replaced, so it leaves the address to its successor.
+     * higher generation. Otherwise it may be a node that was replaced, so it does not overwrite the address of its successor.
      *
      * @return the other address, null if none has arrived since the last call
      */

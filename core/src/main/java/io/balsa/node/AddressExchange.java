@@ -18,13 +18,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates the {@link AddressBook} among the members, and decides with which nodes this node keeps connections: its peers.
+ * Replicates the {@link AddressBook} among the members, and decides which nodes this node stays connected to. These nodes are its peers.
  *
  * <p>Peers are the nodes in the current membership, those in the settings, and guests. A <em>guest</em> is a node that has introduced
  * itself, that another node lists as a member, or that was removed from the membership. For example, it may wait to be added, or it may be
  * a leader that joined while this node was down. A guest stays a peer until it has been disconnected for {@value #GUEST_MS} ms.
  *
- * <p>Each peer gets all announcements after it has connected, and again after each change of them or of the membership.
+ * <p>Each peer gets all announcements after it has connected, and again whenever the announcements or the membership change.
  *
  * <p>Threading: the consensus duty cycle, except for {@link #members} and {@link #nodeIds}. Allocates memory only for changes.
  */
@@ -118,8 +118,8 @@ final class AddressExchange implements AnnouncementHandler {
     }
 
     /**
-     * Returns whether a node is known to accept no announcements, because its protocol version is too old. This is known for this node and
-     * for connected ones.
+     * Returns whether a node is known not to accept announcements, because its protocol version is too old. The version is known only for
+     * this node and for connected nodes.
      */
     boolean isTooOld(final int nodeId) {
         final int version = nodeId == config.nodeId()
@@ -264,8 +264,8 @@ final class AddressExchange implements AnnouncementHandler {
             return isReserved;
         }
         book.merge(announcement);
-        // Such a member does not introduce itself, and may be the leader from which this node must learn the
-        // membership.
+        // Such a member does not introduce itself, but it may be the leader, and this node must learn the membership
+        // from the leader.
         if (isSilent && nodeId != config.nodeId() && peer(nodeId) == null && book.find(nodeId) != null) {
             admit(nodeId);
             hasNewGuest = true;

@@ -47,7 +47,7 @@ final class AddressFile implements Agent {
     private final Path path;
     private final StoredRecord record = new StoredRecord();
     private final AtomicReference<@Nullable List<Announcement>> unwritten = new AtomicReference<>();
-    /** Whether a record was written with another setting for its node. */
+    /** Whether the setting {@code members} has changed for a node since its record was written. */
     private boolean isOutdated;
 
     private boolean hasFailed;
@@ -108,7 +108,7 @@ final class AddressFile implements Agent {
         return replacement(announcement);
     }
 
-    /** Returns the entry in the settings as the next announcement of its node, null if it cannot be one. */
+    /** Converts an entry of the settings into the next announcement for that node. Returns null if that is not possible. */
     private @Nullable Announcement replacement(final Announcement former) {
         final Member entry = config.member(former.nodeId());
         if (entry == null || entry.isWildcard() || former.generation() == Announcement.FROM_SETTINGS) {
@@ -127,7 +127,7 @@ final class AddressFile implements Agent {
         return (int) checksum.getValue();
     }
 
-    /** Requests a new content. Does not wait for the disk. */
+    /** Requests a write of new content. Does not wait for the disk. */
     void write(final List<Announcement> announcements) {
         unwritten.set(announcements);
     }

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /**
- * Handles the requests of operators for other members ({@link MembershipRequests}) or another leader. Passes them to the core and completes
- * their futures.
+ * Handles operator requests to change the members ({@link MembershipRequests}) or the leader. Passes them to the core and completes their
+ * futures.
  *
  * <p>Threading: any thread may send requests. The consensus duty cycle calls all other methods.
  */
@@ -72,7 +72,7 @@ final class AdminRequests {
     }
 
     /**
-     * Requests a learner for a node that does not run yet, see {@link Newcomers}.
+     * Requests that a node that is not running yet is added as a learner, see {@link Newcomers}.
      *
      * @param wantedId id for the new node, 0 for any
      * @return completes with the settings of the node
@@ -111,7 +111,7 @@ final class AdminRequests {
         memberships.commitFirstEntryInOneZone();
     }
 
-    /** Requests another leader; see {@link RaftNode#transferLeadership}. */
+    /** Requests a leadership transfer; see {@link RaftNode#transferLeadership}. */
     CompletableFuture<Void> transferLeadership(final int targetId) {
         final CompletableFuture<Void> done = new CompletableFuture<>();
         ask(new Request(() -> begin(targetId, done), done::completeExceptionally));
@@ -120,8 +120,8 @@ final class AdminRequests {
 
     private void ask(final Request request) {
         requests.add(request);
-        // This method adds first and then checks, and close does it in the other order. So at least one of them sees
-        // the other.
+        // This method adds first and then checks, and close does it in the other order. So a request cannot be missed
+        // by both.
         if (closed) {
             refuseRequests();
         }

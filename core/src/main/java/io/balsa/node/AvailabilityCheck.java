@@ -10,7 +10,7 @@ import java.util.function.IntPredicate;
  * <p>Threading: the consensus duty cycle.
  */
 final class AvailabilityCheck {
-    /** Time that a healthy cluster needs at most to elect a leader that can commit, in milliseconds. */
+    /** Maximum time that a healthy cluster needs to elect a leader that can commit, in milliseconds. */
     private static final int LEADER_WAIT_MS = 5_000;
     /** If election timeouts are long, the wait is this number of timeouts. */
     private static final int MANY_ELECTIONS = 10;
@@ -60,7 +60,7 @@ final class AvailabilityCheck {
                 isConnected);
     }
 
-    /** Returns the number of ticks that a healthy cluster needs at most to elect a leader that can commit. */
+    /** Returns the maximum number of ticks that a healthy cluster needs to elect a leader that can commit. */
     static int leaderWaitTicks(final NodeConfig config) {
         return Math.max(
                 LEADER_WAIT_MS / config.getInt(NodeSetting.TICK_MS),

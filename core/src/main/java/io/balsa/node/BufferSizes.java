@@ -11,9 +11,15 @@ import org.agrona.BitUtil;
 final class BufferSizes {
     /** A record may use an eighth of a ring, including its header. */
     private static final int RECORDS_IN_A_RING = 16;
-    /** Minimum number of the largest commands that must fit. So a command does not have to wait until the previous one is written. */
+    /**
+     * Minimum number of maximum-size commands that a log buffer must hold. So a command does not have to wait until the previous one is
+     * written.
+     */
     private static final int LEAST_COMMANDS_IN_THE_LOG = 2;
-    /** Default number of the largest commands that fit. It is above the minimum, because more commands can arrive during a sync. */
+    /**
+     * Default number of maximum-size commands that a log buffer holds. It is above the minimum, because more commands can arrive during a
+     * sync.
+     */
     private static final int COMMANDS_IN_THE_LOG = 4;
 
     private final Map<NodeSetting, Long> numbers;
@@ -23,7 +29,7 @@ final class BufferSizes {
     }
 
     /**
-     * Adds the sizes that are not set.
+     * Computes the sizes that are not set, and adds them to the settings.
      *
      * @param numbers the numeric settings that are set
      * @throws IllegalArgumentException if a size that is set is too small

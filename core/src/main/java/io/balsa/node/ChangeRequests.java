@@ -15,8 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles clients that request a membership change or another leader. Passes the requests to {@link AdminRequests} and returns the
- * results.
+ * Handles client requests to change the members or the leader. Passes the requests to {@link AdminRequests} and returns the results.
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only for requests.
  */
@@ -49,7 +48,7 @@ final class ChangeRequests {
      * Adds a request.
      *
      * @param operation code of a {@link ClusterOperation}; this release may not know it
-     * @param credentials the proof that the client may request this
+     * @param credentials the credentials that the client sent
      */
     void add(
             final long connectionId,
@@ -66,7 +65,10 @@ final class ChangeRequests {
                         : begin(operation, targetId).handle(this::outcome)));
     }
 
-    /** Returns how to reject a client that may not administer the cluster, or null. A node that is not the leader rejects all requests anyway. */
+    /**
+     * Returns the rejection for a client that may not administer the cluster, or null if the client is allowed. A node that is not the
+     * leader rejects all requests anyway.
+     */
     private @Nullable Outcome refusal(final long connectionId, final int operation, final byte[] credentials) {
         if (!raft.isLeader()) {
             return null;
@@ -94,7 +96,7 @@ final class ChangeRequests {
             return null;
         }
         if (operation == ClusterOperation.LIFT_ZONES.value()) {
-            // While a zone is away, the state would otherwise stay old.
+            // Otherwise the state would stay outdated for as long as a zone is unreachable.
             adminRequests.commitFirstEntryInOneZone();
         }
         return new Outcome(ResponseStatus.CHANGE_DELAYED, "the leader has not applied an entry of its term yet");
@@ -137,8 +139,8 @@ final class ChangeRequests {
     }
 
     /**
-     * Removes a node. A leader first transfers its leadership, and the next leader removes it. So the cluster is not without a leader for
-     * an election timeout. If the removal is not allowed, the leader stays leader.
+     * Removes a node. A leader first transfers its leadership, and the next leader removes it. This avoids an election timeout without a
+     * leader. If the removal is not allowed, the leader stays leader.
      */
     private CompletableFuture<?> remove(final int targetId) {
         final MembershipChange removal = MembershipChange.of(Operation.REMOVE, targetId);

@@ -22,7 +22,7 @@ final class ClientTraffic {
     private final StageRecorder stageTimes;
     private final int batch;
     private final TimeHistogram queueTimes = new TimeHistogram();
-    /** Time after which all waiting requests have arrived. */
+    /** Earliest possible arrival time of the waiting requests. */
     private long waitingSinceNs;
 
     private boolean hasBacklog;
@@ -58,9 +58,9 @@ final class ClientTraffic {
     }
 
     /**
-     * Passes a batch of requests to the core, and then those of operators. Returns the amount of work.
+     * Passes a batch of requests to the core, and then the requests of operators. Returns the amount of work.
      *
-     * @param wasIdle whether the node waited for requests before this cycle, so that new ones did not wait for the node
+     * @param wasIdle whether the node was idle before this cycle; new requests then had no waiting time
      */
     int submit(final long nowNs, final boolean wasIdle) {
         final long lastIndex = raft.lastIndex();

@@ -3,8 +3,8 @@ package io.balsa.node;
 import io.balsa.codec.sbe.storage.StageSampleEncoder;
 
 /**
- * The stages of a command on the leader whose times can be recorded. They are in order, except {@link #DURABLE}, which happens in parallel.
- * The package {@code io.balsa} numbers the steps.
+ * The stages that a command passes on the leader. The time of each stage can be recorded. They are in order, except {@link #DURABLE}, which
+ * happens in parallel. The step numbers refer to the description of the package {@code io.balsa}.
  */
 public enum CommandStage {
     /** Steps 1 and 2: the duty cycle has read the sockets, and the request is in the ingress ring. */

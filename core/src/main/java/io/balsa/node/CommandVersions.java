@@ -17,8 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Activates a new command version when all members can apply it; see {@link StateMachine#commandVersion}.
  *
  * <p>The leader does this with a log entry. It uses the versions that the members have reported on their current connections, because an
- * upgraded member may have returned to the old build. It waits until a current membership change has ended, because the new member may be
- * too old.
+ * upgraded member may have returned to the old build. If a membership change is in progress, the leader waits until it has ended, because
+ * the new member may be too old.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -66,8 +66,8 @@ final class CommandVersions {
     }
 
     /**
-     * Returns whether this leader has applied all entries of earlier leaders and its own last entry. So no entry in the log can activate
-     * another version.
+     * Returns whether this leader has applied all entries of earlier leaders and its own last entry. If so, no entry in the log can still
+     * activate another version.
      */
     boolean isInForceKnown() {
         return !apply.isAwaitingRestore()

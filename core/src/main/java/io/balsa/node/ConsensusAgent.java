@@ -75,7 +75,8 @@ final class ConsensusAgent implements Agent {
         work += disk.takeInSyncs();
         work += takeInTime(nowNs);
 
-        // Outputs. The sync starts after the drain: commits wait for the followers, so these get the entries first.
+        // Outputs. The sync starts after the drain: commits wait for the followers, so the entries are sent to them
+        // first.
         work += core.drain(nowNs);
         disk.startSync();
         work += state.doWork();

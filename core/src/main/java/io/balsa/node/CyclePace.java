@@ -8,8 +8,8 @@ import org.agrona.concurrent.NanoClock;
 /**
  * Decides when the next duty cycle begins, and whether a tick is due in it.
  *
- * <p>After a cycle without work, the next one waits in the selector for an input, for work of another thread, or for the next tick. So an
- * idle node does not use a core, and messages do not wait. If there are free cores, {@link NodeSetting#IDLE_SPIN_US} lets the thread check for
+ * <p>After a cycle without work, the thread waits in the selector. An input, work from another thread or the next tick wakes it. So an idle
+ * node does not use a core, and messages do not wait. If there are free cores, {@link NodeSetting#IDLE_SPIN_US} lets the thread check for
  * work for some time before it waits.
  *
  * <p>Threading: the consensus duty cycle.
@@ -89,7 +89,9 @@ final class CyclePace {
         return ticks.untilNextNs(clock.nanoTime());
     }
 
-    /** Returns whether the thread spins instead of waiting. After a wait without result, the thread waits again and does not spin. */
+    /**
+     * Returns whether the thread spins instead of waiting. If the last wait ended without work, the thread waits again and does not spin.
+     */
     private boolean spins() {
         return spinNs > 0 && clock.nanoTime() - idleSinceNs < spinNs;
     }

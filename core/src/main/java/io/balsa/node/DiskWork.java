@@ -46,7 +46,7 @@ final class DiskWork {
         worksInline = config.threadingMode() == ThreadingMode.SHARED_INLINE_SYNC;
     }
 
-    /** Returns whether a sync has ended that the core does not know of. */
+    /** Returns whether a completed sync was not reported to the core yet. */
     boolean isPending() {
         return sync.completedSequence() != persistedSequence;
     }
@@ -76,7 +76,7 @@ final class DiskWork {
         slowSyncNs = newestSlowSyncNs;
     }
 
-    /** Starts the requested sync. Does it at once if waking another thread would take longer. */
+    /** Starts the requested sync. Runs it on this thread if waking another thread would take longer. */
     void startSync() {
         if (sync.isShort()) {
             sync.doWork();
@@ -118,7 +118,10 @@ final class DiskWork {
         }
     }
 
-    /** Ends the work if no other thread does it, and releases its files and views of the state. The state machine is closed after that. */
+    /**
+     * If the disk work runs on this thread, stops it and releases its files and its views of the state. The state machine is closed after
+     * that.
+     */
     void close() {
         if (worksInline) {
             CloseHelper.quietClose(otherWork::onClose);

@@ -47,8 +47,9 @@ public interface Environment extends AutoCloseable {
      *
      * @param identity identity of this node in the handshake
      * @param handler receives messages of other members during {@link Arrivals#poll} or {@link Transport#doWork}
-     * @param maxMessageLength length of the longest message that this node creates with its own settings, in bytes. Other members, and
-     *     entries from before a change of settings, may need up to {@link io.balsa.network.PeerMessage#MAX_LENGTH} in both directions
+     * @param maxMessageLength length of the longest message that this node creates with its own settings, in bytes. Messages of other
+     *     members, and entries that were written with earlier settings, may be longer. The transport must support up to
+     *     {@link io.balsa.network.PeerMessage#MAX_LENGTH} in both directions
      */
     Transport openTransport(
             NodeConfig config,

@@ -4,11 +4,11 @@ import io.balsa.disk.StorageException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defines what happens if a node cannot continue, because of a failed write or sync, damage in the log, a violated invariant, or an error
- * of the state machine.
+ * Defines what happens if a node cannot continue. Possible causes are a failed write or sync, a damaged log, a violated invariant, or an
+ * error in the state machine.
  *
- * <p>At this time, the agents of the node have stopped. All earlier acknowledgements are still valid. The node does not try again, because
- * after a failed sync, the kernel may report success for data that it has dropped.
+ * <p>When the policy is called, the agents of the node have stopped. All earlier acknowledgements are still valid. The node does not try
+ * again, because after a failed sync, the kernel may report success for data that it has dropped.
  *
  * <p>Threading: called once, on a separate thread after the duty cycle has ended. In {@link ThreadingMode#INVOKER}, called on the thread
  * that runs the node. The policy may close the node or end the process.
@@ -23,8 +23,8 @@ public interface FatalErrorPolicy {
     void onFatalError(int nodeId, Throwable reason);
 
     /**
-     * Returns a policy that writes the error to the event log and does not end the process. A disk error is one line that says what to do.
-     * Other errors may be bugs of Balsa or of the state machine, so they are logged with a stack trace.
+     * Returns a policy that writes the error to the event log and does not end the process. A disk error is logged as one line that says
+     * what to do. Other errors may be bugs of Balsa or of the state machine, so they are logged with a stack trace.
      */
     static FatalErrorPolicy log() {
         return (nodeId, reason) -> {

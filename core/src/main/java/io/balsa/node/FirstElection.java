@@ -6,7 +6,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
- * Delays the first election of a node without data until the members that joined the cluster later had time to connect.
+ * Delays the first election of a node without data. This gives members that joined the cluster later some time to connect.
  *
  * <p>Such a node may be the first one of a new cluster, or it may have lost its disk. In a cluster that grew, the first members could then
  * elect a leader among themselves and start again without the data. The first message of another member tells the node that it has lost
@@ -24,7 +24,7 @@ final class FirstElection {
      */
     static final int MAX_WAIT_MS = 4_500;
 
-    /** A delay that is so long that the node never starts an election. */
+    /** A delay that never ends in practice. */
     private static final int ENDLESS_TICKS = 1 << 28;
 
     private final int electionTicks;

@@ -7,8 +7,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Prepares a node for its stop. The node rejects new requests. If it is the leader, it transfers leadership to the follower with the most
- * entries. So the cluster has a new leader without an election timeout (dissertation, 3.10).
+ * Prepares a node to stop. The node rejects new requests. If it is the leader, it transfers leadership to the follower with the most
+ * entries. So the cluster gets a new leader without waiting for an election timeout (dissertation, 3.10).
  *
  * <p>Threading: any thread may request the stop and wait for it. The consensus duty cycle calls {@link #tick}.
  */

@@ -4,22 +4,22 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 
 /**
- * Asks another node to become leader if this one cannot serve its clients well. This is the case if a full disk makes it reject writes, or
- * if it cannot answer clients because it is loading a received snapshot.
+ * Asks another node to become leader if this one cannot serve its clients well. There are two such cases: the node rejects writes because
+ * its disk is full, or it is loading a received snapshot.
  *
- * <p>The leader does not know which other node is better. So it asks the next voter in turn, which becomes leader after it has all entries.
- * If the disk is full and the leadership returns to this node, the node stays leader for some minutes. So if all disks are full, there are
- * only a few elections. When other nodes have space again, one of them becomes leader.
+ * <p>The leader does not know which other node is better. So it asks the voters in turn. The voter that it asks becomes leader as soon as
+ * it has all entries. If the disk is full and the leadership returns to this node, the node stays leader for some minutes. So if all disks
+ * are full, there are only a few elections. When other nodes have space again, one of them becomes leader.
  *
- * <p>The preferred leader gets the leadership back even if only its disk is full, see {@link PreferredLeader}. So it stays leader only
- * briefly at first, and longer each time.
+ * <p>The preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So that node
+ * first keeps the leadership only briefly, and longer each time it returns.
  *
  * <p>Threading: the consensus duty cycle.
  */
 final class ImpairedLeader {
     /**
-     * Longest time for which a leader with a full disk keeps its role, in units of the time between two requests. After it, other nodes may
-     * have space again.
+     * Longest time for which a leader with a full disk keeps its role, in units of the time between two requests. After that time, other
+     * nodes may have space again.
      */
     static final int LONG_REST = 500;
 

@@ -13,7 +13,7 @@ public final class KeyHint {
     /** The id of a member. It is read as a key if the list of members continues on a new line without a backslash before it. */
     private static final Pattern MEMBER_ID = Pattern.compile("[0-9]+");
 
-    /** The start of a comment or a section in other formats. */
+    /** Matches the start of a comment or a section in other file formats. */
     private static final Pattern OF_OTHER_FORMAT = Pattern.compile(";|//|\\[");
 
     private KeyHint() {}

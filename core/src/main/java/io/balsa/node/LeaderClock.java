@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sets the clock of the cluster while this node is the leader: before commands, at most once per duty cycle, and when a timer expires. The
- * clock is replicated with log entries, see {@link Timers}.
+ * Sets the clock of the cluster while this node is the leader. It does so when a timer expires, and before commands, at most once per duty
+ * cycle. The clock is replicated with log entries, see {@link Timers}.
  *
  * <p>Does nothing if the state machine is not a {@link TimedStateMachine}.
  *
@@ -81,8 +81,9 @@ final class LeaderClock {
 
     /** A duty cycle starts. Sets the clock if a timer has expired. Returns the number of entries. */
     int startCycle() {
-        // If the entry is still the last one, the command after it waits for space. It keeps its time: otherwise, a new
-        // entry could take the space each time.
+        // If the entry is still the last one, the command after it waits for space. That command keeps the entry's
+        // time. Otherwise a new
+        // time entry could use up the space at each attempt.
         isSet = isFollowed && writtenTerm == raft.term() && writtenIndex == raft.lastIndex();
         isFollowed = false;
         isBlocked = false;
@@ -106,8 +107,8 @@ final class LeaderClock {
     }
 
     /**
-     * Sets the clock for a command, unless this has happened in the same cycle. The log must have {@link #entryBytes} of space more than for
-     * the command.
+     * Sets the clock for a command, unless this has happened in the same cycle. The log must have room for the command plus
+     * {@link #entryBytes}.
      *
      * @return false if the command must wait, because this node does not know yet whether the clock is used. It is loading a snapshot, or the
      *     log may contain the version that starts the clock
@@ -151,8 +152,8 @@ final class LeaderClock {
     }
 
     /**
-     * Returns false if a connected member runs the first release, which would stop at the entry. Once the clock was set, all members know the
-     * entry, even if a setting makes one report an older protocol.
+     * Returns false if a connected member runs the first release, which would stop when it applies a time entry. Once the clock was set,
+     * all members know the entry, even if a setting makes one report an older protocol.
      */
     private boolean isEntryKnownToMembers() {
         if (apply.timeMs() != 0) {

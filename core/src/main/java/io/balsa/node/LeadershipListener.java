@@ -7,8 +7,8 @@ package io.balsa.node;
  * <p>Guarantees:
  * <ul>
  * <li>When {@link #onLeading} is called, the state machine of this node has applied everything that was committed in earlier terms.
- * <li>{@link #onFollowing} returns before {@link #onLeading} is called on another node. The node calls it as soon as it may lose its
- * leadership. This depends on its last contact with a majority, not on a message about the next leader.
+ * <li>{@link #onFollowing} returns before {@link #onLeading} is called on another node. The node calls {@code onFollowing} as soon as it
+ * may lose its leadership. It decides this from the time of its last contact with a majority, and does not wait to hear of the next leader.
  * <li>Each later call of {@link #onLeading} on another node has a higher term.
  * </ul>
  *

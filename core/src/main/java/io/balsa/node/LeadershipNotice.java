@@ -13,11 +13,11 @@ import java.util.concurrent.TimeUnit;
 /**
  * Notifies listeners when this node becomes leader, and when it may lose leadership, before another node can be elected.
  *
- * <p>This uses the lease of the core (dissertation, 6.4.1): after a majority has heard from this leader, it elects no other one for some
- * time. Each duty cycle checks the lease, which must be valid until the next cycle.
+ * <p>This uses the lease of the core (dissertation, 6.4.1): after a majority has heard from this leader, that majority elects no other
+ * leader for some time. Each duty cycle checks the lease, which must be valid until the next cycle.
  *
- * <p>A voter of the first release may help to elect another leader during a lease. So while such a voter is connected, no leader has a lease.
- * Queries then cannot use one either, and no listener is notified of a new leader.
+ * <p>A voter of the first release may help to elect another leader during a lease. So while such a voter is connected, no leader has a
+ * lease. Queries then cannot use a lease either, and no listener is notified of a new leader.
  *
  * <p>Threading: any thread may add listeners. The consensus duty cycle calls all other methods.
  */
@@ -92,7 +92,7 @@ final class LeadershipNotice {
                 && raft.status().holdsLease(nowNs + tickNs);
         tell(isLeading ? raft.term() : NOT_LEADING);
         if (raft.status().hasForfeitedLease()) {
-            // A new term has a lease again, for this or another leader.
+            // In a new term, the leader can have a lease again, whether it is this node or another one.
             raft.stepDown();
         }
     }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes the address on which a node listens. This is the setting {@code bind}, or else the address at which others reach the node.
  *
- * <p>On many systems, the name of the machine has a loopback address, for example 127.0.1.1 on Debian. A node that listened there could
- * connect to others, but the others could not connect to it. If other members are on other machines, the node then listens on all
+ * <p>On many systems, the machine's own name resolves to a loopback address, for example 127.0.1.1 on Debian. A node that listened there
+ * could connect to others, but the others could not connect to it. If other members are on other machines, the node then listens on all
  * addresses. A single address could be the wrong one, because other members and local clients may use different networks.
  *
  * <p>Threading: stateless. Resolves host names, which may block.

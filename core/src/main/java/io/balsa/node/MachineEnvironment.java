@@ -44,7 +44,7 @@ class MachineEnvironment implements Environment {
 
     /** Memory that Java and the node need besides log segments, in bytes: code, classes, threads, a small heap and buffers. */
     private static final long BASE_BYTES = 64 << 20;
-    /** A start reads the last segment and the one before it into memory. */
+    /** At startup, the node reads the last two segments into memory. */
     private static final int SEGMENTS_IN_MEMORY = 2;
 
     private final Disk disk;

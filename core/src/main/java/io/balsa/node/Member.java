@@ -81,7 +81,7 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
      * Reads a setting with the form {@code host:peerPort:clientPort}, or only {@code host}.
      *
      * @param portsOf provides the ports if the text has none; null if there are no such ports
-     * @throws IllegalArgumentException if the text has another form; names the key
+     * @throws IllegalArgumentException if the text has another form; the message names the key
      */
     static Member ofSetting(final String key, final String text, final int nodeId, final @Nullable Member portsOf) {
         final Matcher parts = HOST_OR_ADDRESS.matcher(text);

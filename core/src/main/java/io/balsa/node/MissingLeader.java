@@ -7,7 +7,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Logs a warning when this voter has known no leader for some time. Until a majority of the voters is running, such a node seems to do
+ * Logs a warning when this voter has had no leader for some time. Until a majority of the voters is running, such a node seems to do
  * nothing.
  *
  * <p>Threading: the consensus duty cycle.

@@ -9,10 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Decides the id and the settings of a node that joins. The node does not run yet; it announces its address after its start.
+ * Decides the id and the settings of a node that joins. The node is not running yet. It announces its address when it starts.
  *
- * <p>Two processes with the same id could vote twice in a term. So the leader must propose the new learner directly after {@link #chooseId},
- * and return the id only after that is committed. The core accepts the proposal only if no other membership change can still take effect.
+ * <p>Two processes with the same id could vote twice in a term. So the leader must propose the new learner directly after
+ * {@link #chooseId}, and return the id only after that is committed. The core accepts the proposal only if no other membership change is
+ * pending.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -46,7 +47,7 @@ final class Newcomers {
             throw new IllegalArgumentException(
                     "no id for a new node: nodeId=" + nodeId + "; choose an unused id from 1");
         }
-        // A learner without an address may be the result of this request, whose answer was lost.
+        // An earlier attempt of this request, whose answer was lost, may have added a learner without an address.
         if (membership.isVoter(nodeId) || members().stream().anyMatch(member -> member.nodeId() == nodeId)) {
             throw new IllegalArgumentException("this id belongs to a member: nodeId=" + nodeId + ", " + membership
                     + "; choose another id, or remove that member first");

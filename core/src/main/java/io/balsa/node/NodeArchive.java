@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the {@link Archiver} of a node, if it has an {@code archive.dir}.
  *
- * <p>Threading: the archiver has a thread of its own in every {@link ThreadingMode}, because its disk may hang. For the same reason, another
- * thread reports its state: the one that runs this agent. Any thread may read the metrics.
+ * <p>Threading: the archiver has a thread of its own in every {@link ThreadingMode}, because its disk may hang. For the same reason, the
+ * archiver's state is reported by another thread, which runs this agent. Any thread may read the metrics.
  */
 final class NodeArchive implements Agent, AutoCloseable {
     /** If the archive is behind by this time, the node logs a warning. */
@@ -37,7 +37,7 @@ final class NodeArchive implements Agent, AutoCloseable {
     private State reported = State.STARTING;
     private String reportedKind = "";
 
-    /** Starts the thread. It does not wait for the archive, and does not fail because of it. */
+    /** Starts the thread. Does not wait for the archive, and does not fail if the archive has a problem. */
     NodeArchive(
             final Environment environment,
             final NodeConfig config,

@@ -97,7 +97,7 @@ public final class NodeConfig {
     /**
      * Reads settings from properties.
      *
-     * @throws IllegalArgumentException if a key is unknown, missing or out of range; names the key
+     * @throws IllegalArgumentException if a key is unknown, missing or out of range; the message names the key
      */
     public static NodeConfig fromProperties(final Properties properties) {
         return builder().properties(properties).build();
@@ -136,7 +136,10 @@ public final class NodeConfig {
         return firstMembers.clone();
     }
 
-    /** Returns the address at which others reach this node: that of {@code advertise}, or else its entry in {@code members}. */
+    /**
+     * Returns the address at which others reach this node. This is {@code advertise} if it is set, and otherwise the node's entry in
+     * {@code members}.
+     */
     public Member self() {
         return Objects.requireNonNull(member(nodeId), "the settings were checked");
     }
@@ -164,7 +167,7 @@ public final class NodeConfig {
         return bound != null;
     }
 
-    /** Returns the address on which this node listens: that of {@code bind}, or else {@link #self}. */
+    /** Returns the address on which this node listens. This is {@code bind} if it is set, and otherwise {@link #self}. */
     public Member listening() {
         return bound == null ? self() : bound;
     }
@@ -237,7 +240,7 @@ public final class NodeConfig {
         return properties;
     }
 
-    /** Returns the value of {@code data.dir} for any directory, also one whose name looks like a variable or a comment. */
+    /** Returns the text to write as {@code data.dir} for a directory. This works even if the name looks like a variable or a comment. */
     public static String settingOf(final Path directory) {
         return SettingText.of(directory);
     }
@@ -426,7 +429,7 @@ public final class NodeConfig {
         /**
          * Returns the checked settings.
          *
-         * @throws IllegalArgumentException if a setting is missing or does not fit to another one; names them
+         * @throws IllegalArgumentException if a setting is missing or conflicts with another one; the message names the settings
          */
         public NodeConfig build() {
             return new NodeConfig(this);

@@ -3,7 +3,7 @@ package io.balsa.node;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counters of a node, in addition to those of its parts.
+ * Counters that belong to the node as a whole. Its parts have their own counters.
  *
  * <p>Threading: only the consensus duty cycle writes them, and any thread may read them.
  */

@@ -74,8 +74,8 @@ final class NodePages {
     }
 
     /**
-     * Returns the longest election timeout. A state counts as up to date if its age is at most the duration of an election (dissertation,
-     * 4.2.1). So if commits depend on this node, they are not delayed more than by an election.
+     * Returns the longest election timeout. A state counts as up to date if it is no older than this timeout (dissertation, 4.2.1). So if
+     * commits depend on this node, it delays them no more than an election would.
      */
     private long longestElectionNs() {
         return 2 * PartSettings.electionTimeoutNs(config);

@@ -155,7 +155,8 @@ final class NodeRecovery implements AutoCloseable {
 
     /**
      * Returns the highest index that this node knows to be committed, 0 for none. The stored index is not always usable: the log may have
-     * been damaged, replaced by an older copy, or copied at another time. The log may then have an uncommitted entry at this index.
+     * been damaged, replaced by an older copy, or copied at a different time than the index. The log may then have an uncommitted entry at
+     * this index.
      */
     private long committedIndex(final TermTable terms) {
         if (mustCatchUpTo != 0) {
@@ -163,13 +164,13 @@ final class NodeRecovery implements AutoCloseable {
         }
         final long term = directory.membershipTerm();
         if (term == 0) {
-            // The first release did not store a term, and the index could be ahead of its own disk.
+            // The first release did not store a term, and its stored index could be ahead of the durable log.
             return Math.min(membershipIndex, log.lastIndex());
         }
         return terms.matches(membershipIndex, term) ? membershipIndex : 0;
     }
 
-    /** Passes the indexes of all membership entries that must be applied (again) to the consumer, in order. */
+    /** Passes the indexes of all membership entries to the consumer, in order, if they must still be applied or applied again. */
     void forEachMembershipEntry(final LongConsumer consumer) {
         if (holdsRecoveredEntries()) {
             log.recoveredEntries().forEachMembershipEntry(index -> {
@@ -189,10 +190,7 @@ final class NodeRecovery implements AutoCloseable {
         }
     }
 
-    /**
-     * Stores durably that the node has lost entries up to an index, which it had acknowledged. The node does not vote until it has them
-     * again.
-     */
+    /** Stores durably that the node has lost acknowledged entries up to an index. The node does not vote until it has them again. */
     void noteLoss(final long index) {
         final boolean isFirst = mustCatchUpTo == 0;
         mustCatchUpTo = Math.max(mustCatchUpTo, index);

@@ -17,16 +17,17 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Creates the data directory of a node from a backup. It contains the state of the backup, its term without a vote, and an empty log after
- * it.
+ * Creates the data directory of a node from a backup. The directory contains the state and the term of the backup, no vote, and an empty
+ * log.
  *
  * <p>The node belongs to a new cluster. Nodes of the old cluster may still run, and each side rejects the other in the handshake. Otherwise
  * the old nodes could replace the restored state, or the restored node could replace newer data of the old cluster.
  *
  * <p>The snapshot is written first. So after a crash, the directory contains the state of the backup or nothing. But several nodes with
- * empty directories could replace a restored one. So create the directories of all nodes before you move them to their final place.
+ * empty directories could elect a leader, and overwrite the restored data. So create the directories of all nodes before you move them to
+ * their final place.
  *
- * <p>Threading: stateless; blocks for the disk.
+ * <p>Threading: stateless; does blocking disk I/O.
  */
 public final class NodeRestore {
     private NodeRestore() {}
@@ -36,12 +37,12 @@ public final class NodeRestore {
      *
      * @param backup the backup, which is a snapshot file
      * @param dataDirectory data directory of the new node; it must be empty or not exist yet
-     * @param clusterId id of the new cluster, which must not be 0 or that of the backup
+     * @param clusterId id of the new cluster, which must not be 0 or the id in the backup
      * @param nodeId id of the new node, which must be a member
      * @param memberIds ids of all nodes of the new cluster; all are voters
      * @param progress receives the number of bytes of each chunk after it was read
      * @return the first snapshot of the node
-     * @throws IllegalArgumentException if the cluster id is 0 or that of the backup, or if the node is not a member
+     * @throws IllegalArgumentException if the cluster id is 0 or the id in the backup, or if the node is not a member
      * @throws StorageException if the backup is damaged, or if the directory is not empty or cannot be written
      */
     public static SnapshotFile restore(
@@ -79,7 +80,7 @@ public final class NodeRestore {
     /**
      * Checks that the restored cluster gets a new id.
      *
-     * @throws IllegalArgumentException if the id is that of the backup; names it
+     * @throws IllegalArgumentException if the id equals the id in the backup; the message names it
      */
     public static void requireNewCluster(final SnapshotFile backup, final long clusterId) {
         requireNewCluster(backup.head().writer().clusterId(), clusterId);

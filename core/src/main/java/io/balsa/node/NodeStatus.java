@@ -117,7 +117,7 @@ public final class NodeStatus {
         return stateAge.provenNs(clock.nanoTime());
     }
 
-    /** Returns whether the node has caught up since its start, and {@link #stateAgeNs} is not above a limit. */
+    /** Returns whether the node has caught up since its start, and {@link #stateAgeNs} is within the given limit. */
     boolean isUpToDate(final long limitNs) {
         return stateAge.isWithin(limitNs, clock.nanoTime());
     }
@@ -227,7 +227,7 @@ public final class NodeStatus {
         log = opened;
     }
 
-    /** Records that the node has stopped. It is not the leader any more, and does not learn about the next one. */
+    /** Records that the node has stopped. It is not the leader any more, and does not learn who the next leader is. */
     void onStopped() {
         role.setRelease(Role.FOLLOWER.ordinal());
         leaderId.setRelease(0);

@@ -3,8 +3,8 @@ package io.balsa.node;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Creates the threads of a node, and waits for them. An interrupt does not end such a wait, because it would close the files that the thread
- * uses.
+ * Creates the threads of a node, and waits for them. An interrupt does not end such a wait. The work also runs with the interrupt flag
+ * cleared, because Java closes a file if an interrupted thread uses it.
  *
  * <p>Threading: any thread.
  */
@@ -17,7 +17,7 @@ final class NodeThreads {
         this.nodeId = nodeId;
     }
 
-    /** Creates a thread whose name is the given one and the id of the node. */
+    /** Creates a thread whose name consists of the given name and the id of the node. */
     Thread create(final Runnable work, final String name) {
         final Thread thread = factory.newThread(work);
         thread.setName(name + nodeId);

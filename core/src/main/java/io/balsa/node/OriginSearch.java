@@ -12,11 +12,11 @@ import io.balsa.network.PeerOrigins;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Finds the origin of the log if this node has not seen the first entries, because a snapshot replaced them or an older release deleted
- * them. Also writes an origin later if the leader had no disk space for it at the start of its term.
+ * Finds the origin of the log if this node has not seen the first entries. This happens if a snapshot replaced them, or if an older release
+ * deleted them. Also writes an origin later if the leader had no disk space for it at the start of its term.
  *
- * <p>A follower gets the origin from its leader, and a leader from any member. If all members report that they know no origin, the cluster
- * is older than this feature, and the leader writes a new one.
+ * <p>A follower gets the origin from its leader, and a leader gets it from any member. If all members report that they know no origin, the
+ * cluster is older than this feature, and the leader writes a new one.
  *
  * <p>Threading: the consensus duty cycle.
  */

@@ -12,14 +12,14 @@ import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.statemachine.StateMachine;
 import java.util.concurrent.TimeUnit;
 
-/** Computes the settings of single parts from the settings of their node. */
+/** Derives the settings of each part of a node from the node's settings. */
 final class PartSettings {
     /** Maximum initial memory for stored replies in bytes. The table grows if it needs more. */
     private static final long MOST_INITIAL_REPLY_BYTES = 1 << 20;
 
     private PartSettings() {}
 
-    /** Returns the memory for a short reply to each command that the sessions may have in progress. */
+    /** Returns enough memory to store a short reply for every command that the sessions may have in progress. */
     static long initialReplyBytes(final NodeConfig config) {
         final long commands = config.get(NodeSetting.MAX_SESSIONS) * config.get(NodeSetting.SESSION_WINDOW);
         return Math.min(MOST_INITIAL_REPLY_BYTES, commands * SessionTable.SHORT_REPLY_BYTES);
@@ -49,8 +49,8 @@ final class PartSettings {
     }
 
     /**
-     * Returns the room in a log that cannot grow, in bytes. With less room, the log counts as full, and the node makes it shorter. The longest
-     * command always fits, with its headers and the entry that sets the clock.
+     * Returns the minimum room that a log needs if it cannot grow, in bytes. With less room, the log counts as full, and the node compacts
+     * it. The longest command always fits, with its headers and the entry that sets the clock.
      */
     static int leastRoomBytes(final NodeConfig config) {
         final int headersBytes = EntryFrame.MAX_PAYLOAD_LENGTH - EntryFrame.MAX_COMMAND_LENGTH;

@@ -6,13 +6,13 @@ import io.balsa.consensus.progress.ProgressState;
 import java.util.function.IntPredicate;
 
 /**
- * Transfers leadership to the node that should have it; see {@link NodeSetting#LEADER_PREFERRED}.
+ * Transfers leadership to the preferred node; see {@link NodeSetting#LEADER_PREFERRED}.
  *
- * <p>Elections do not depend on this setting. Any node can become leader. It transfers the leadership after the preferred node has been
- * connected and up to date for some time. Short delays do not matter, because under load there are always some.
+ * <p>Elections do not depend on this setting. Any node can become leader. The leader transfers the leadership after the preferred node has
+ * been connected and up to date for some time. Short delays do not matter, because under load there are always some.
  *
  * <p>If the preferred node soon loses the leadership again, for example because of its disk, the other nodes wait longer before the next
- * attempt. So it cannot disturb the cluster for long.
+ * attempt. So a faulty preferred node cannot disturb the cluster for long.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -33,7 +33,7 @@ final class PreferredLeader {
     private final int stallTicks;
     private final IntPredicate isConnected;
     private long waitTicks;
-    /** Number of ticks since the preferred node is ready, or since it is leader. */
+    /** Number of ticks for which the preferred node has been ready, or has been leader. */
     private long steadyTicks;
 
     private boolean wasLeading;

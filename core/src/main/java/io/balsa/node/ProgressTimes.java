@@ -4,11 +4,11 @@ import io.balsa.monitoring.TimeHistogram;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Measures how long entries wait for their commit, and then until they are applied. Always on: it needs two calls of the clock per duty
- * cycle that commits something, and a few stores.
+ * Measures how long entries wait for their commit, and then until they are applied. The measurement is always on. It costs two clock reads
+ * and a few stores in each duty cycle that commits something.
  *
  * <p>The time until the commit is measured on the leader, for each entry. All entries of a duty cycle are one batch, with one start time.
- * If there are more batches in progress than slots, the last slot stands for several batches.
+ * If there are more batches in progress than slots, several batches share the last slot.
  *
  * <p>The time from the commit until the entry is applied is measured on each node, for one entry at a time.
  *

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Threading: any thread may call all methods except {@link #doWork}, which belongs to the one thread that runs the node in
+ * <p>Threading: any thread may call all methods except {@link #doWork}, which is only for the thread that runs the node in
  * {@link ThreadingMode#INVOKER}. Ownership: the node closes the state machine.
  *
  * <p>Errors: if the node cannot start, {@link #launch} throws an exception whose message is one line and says what to do. If the node stops
@@ -100,8 +100,9 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     /**
      * Reads the data directory, opens the ports and starts the agents.
      *
-     * @param stateMachine empty state machine, because all committed entries are applied to it; the node closes it, even if the start fails
-     * @throws IllegalArgumentException if another node has the state machine, or had it before
+     * @param stateMachine a new, empty state machine; the node applies all committed entries to it. The node closes it, even if the start
+     *     fails
+     * @throws IllegalArgumentException if another node uses the state machine, or has used it before
      * @throws RuntimeException if the node cannot start, for example because the directory belongs to another node, is locked or damaged,
      *     or because a port is in use; the message says what to do
      */
@@ -169,14 +170,14 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Sends a command to the cluster, which commits and applies it exactly once. Any node may be the leader. The command is checked like
-     * that of any other client, but reaches this node through memory.
+     * Sends a command to the cluster, which commits and applies it exactly once. Any node may be the leader. The command passes the same
+     * checks as a command from any other client, but reaches this node through memory.
      *
      * <p>The future completes like that of {@link io.balsa.client.BalsaClient#commandAsync}, on one thread that all such requests to this
      * node share. A {@linkplain io.balsa.client.BalsaClient#of separate client} has its own thread and also offers blocking calls.
      *
-     * <p>Do not call this method from the state machine. Each node applies each command, and again after a restart, so the new command
-     * would be submitted many times.
+     * <p>Do not call this method from the state machine. Every node applies every command, also after a restart, so the new command would
+     * be submitted many times.
      *
      * @param command the command; copied before the call returns
      * @return completes with the response of the state machine
@@ -191,8 +192,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Like {@link #query(byte[])}, with a choice of how fresh the answer must be. This node itself answers local queries, even if it is not the
-     * leader or there is none. They see at least {@link #appliedIndex}.
+     * Like {@link #query(byte[])}, but the caller chooses how fresh the answer must be. This node itself answers local queries, even if it
+     * is not the leader or there is none. They see at least {@link #appliedIndex}.
      */
     public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
         return ownClient.get().queryAsync(query, mode);
@@ -281,7 +282,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * not count until it has the log again. The request waits some seconds for such a node.
      *
      * @return completes on the thread of the duty cycle, with the membership after it has taken effect. If the leader ends a joint
-     *     membership by itself, the future completes after that. Otherwise completes with a {@link ChangeException}
+     *     membership by itself, the future completes after that. On failure, completes with a {@link ChangeException}
      * @throws IllegalArgumentException if this node has no address for a new node. A voter that no
      *     member can reach could block all commits, even its own removal
      */
@@ -316,8 +317,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * Closes the node. Open requests of {@link #submit} and {@link #query} fail. If the node is the leader, it first transfers leadership.
      * It then stops the agents, makes the log durable, and closes ports and files. Further calls have no effect.
      *
-     * <p>The method returns after all this is done. But on a thread of the node itself, which completes futures and calls the state
-     * machine, it returns immediately, because that thread must end first. Use {@link #awaitStop} to wait in this case.
+     * <p>The method returns after all this is done. But if one of the node's own threads calls it, from a future or the state machine, it
+     * returns at once: that thread must end first. Use {@link #awaitStop} to wait in this case.
      *
      * <p>The method waits for the current call of the state machine and the current sync, even if they take long. If the caller is
      * interrupted, it still waits, and its thread stays interrupted.

@@ -43,7 +43,10 @@ final class SessionOwners implements SessionGuard {
         this.versions = versions;
     }
 
-    /** Gives the port the owner of each session, and gives the state machine the user of each connection. */
+    /**
+     * Connects the port and the state machine. The port needs the owner of each session. The state machine needs the user of each
+     * connection.
+     */
     static void connect(
             final NodeConfig config,
             final NanoClock clock,

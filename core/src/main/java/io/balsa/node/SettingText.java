@@ -34,7 +34,7 @@ final class SettingText {
                 && FOR_A_SHELL.matcher(path).find();
     }
 
-    /** Returns the same path in a form that is not rejected as a mistake. */
+    /** Returns the same path in a form that passes the checks for common mistakes. */
     private static String asItStands(final String path) {
         return (path.startsWith("/") ? "/." : "./") + path;
     }

@@ -11,7 +11,10 @@ package io.balsa.node;
 final class SlewedClock {
     private long timeMs;
     private long machineMs;
-    /** Start of the slow phase: the time, and the clock of the machine. Both values are current unless the clock of the machine is behind. */
+    /**
+     * This clock's time and the machine's time when this clock started to run slower. Both values are current unless the clock of the
+     * machine is behind.
+     */
     private long startMs;
 
     private long machineStartMs;

@@ -18,7 +18,7 @@ final class SpinningIdle implements IdleStrategy {
     private long idleSinceNs;
 
     /**
-     * Creates the strategy for a thread that has work at first.
+     * Creates the strategy. The thread is assumed to be busy at first.
      *
      * @param spinNs time to check for work in nanoseconds, 0 to sleep immediately
      * @param sleep strategy to use after this time

@@ -23,15 +23,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <pre>
  *   0                 512        576                 512 + 64 * capacity
  *   +-----------------+----------+----------+---   ---+
- *   | StageFileHead   | sample   | sample   |   ...   |     as storage.xml lays them out
+ *   | StageFileHead   | sample   | sample   |   ...   |     storage.xml defines their layout
  *   +-----------------+----------+----------+---   ---+
  * </pre>
  *
- * <p>A node writes the file several times per second and does not sync it. So the newest samples may be missing, and after a power cut all
- * of them. Incomplete samples are ignored. They exist if the node lost its leadership or was just writing.
+ * <p>A node writes the file several times per second and does not sync it. So the newest samples may be missing, and a power cut may lose
+ * all samples. Incomplete samples are ignored. They occur if the node lost its leadership, or was writing at that moment.
  *
  * @param nodeId id of the node that wrote the file
- * @param every distance of the sampled log indexes
+ * @param every number of log entries per sample
  * @param samples samples of the newest commands, sorted by index
  */
 public record StageFile(int nodeId, int every, List<StageSample> samples) {

@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * samples.
  *
  * <p>The duty cycle moves commands in batches. So it reports a stage for all commands up to an index. This costs one comparison if nothing
- * has changed, and otherwise one call of the clock and one store per sample. A disabled recorder costs one branch per stage and cycle.
+ * has changed, and otherwise one clock read, plus one store per sample. A disabled recorder costs one branch per stage and cycle.
  *
  * <p>It also reports each stage to {@link ProgressTimes}, which is always enabled and needs no samples.
  *
@@ -26,8 +26,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *       written                   finished                    newest     (fewer than capacity from written)
  * </pre>
  *
- * <p>If the ring is full, a command gets no sample, because recording must never delay commands. Commands that were in progress during a
- * change of the role also get none, because another leader may use their index for another entry.
+ * <p>If the ring is full, a command gets no sample, because recording must never delay commands. Commands that were in progress when the
+ * role changed get no sample either, because another leader may use their index for another entry.
  *
  * <p>Threading: the consensus duty cycle calls {@link #begin}, {@link #reach} and {@link #abandon}. The thread that writes the file calls
  * {@link #finished}, reads the samples below that number, and releases them with {@link #written}. Both directions use a release store and
@@ -57,7 +57,7 @@ final class StageRecorder {
      *
      * @param clock clock for the times
      * @param capacity number of samples in the ring; 0 disables the recorder
-     * @param every distance of the sampled log indexes, at least 1
+     * @param every number of log entries per sample, at least 1
      */
     StageRecorder(final NanoClock clock, final int capacity, final int every) {
         this.clock = clock;
@@ -159,7 +159,7 @@ final class StageRecorder {
         return capacity;
     }
 
-    /** Returns the distance of the sampled log indexes. */
+    /** Returns the number of log entries per sample. */
     int every() {
         return every;
     }
@@ -184,7 +184,7 @@ final class StageRecorder {
         written.setRelease(number);
     }
 
-    /** Updates the finished samples. A leader may answer before its own sync has ended, so a command is finished after both. */
+    /** Updates the finished samples. A leader may answer before its own sync has ended, so a sample is finished only after both events. */
     private void finish() {
         final long number = numberAfter(
                 Math.min(reachedIndex[CommandStage.DURABLE.ordinal()], reachedIndex[CommandStage.ANSWERED.ordinal()]));

@@ -5,19 +5,19 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Measures how old the state of this node is.
  *
- * <p>If the node has applied everything that its leader has committed, its state is new. Otherwise it records the commit index of the
- * leader and the current time. When it has applied the entries up to this index, the age of its state counts from the recorded time. The
- * node then records the next index. While it knows no leader, the state gets older.
+ * <p>If the node has applied everything that its leader has committed, its state is up to date. Otherwise it records the commit index of
+ * the leader and the current time. When it has applied the entries up to this index, the age of its state counts from the recorded time.
+ * The node then records the next index. While it knows no leader, the state gets older.
  *
- * <p>A node needs some ticks to notice that its leader is gone, and a paused process has no ticks. So after a pause, it may consider a very old
- * state new. {@link #provenNs} waits for these ticks.
+ * <p>A node needs some ticks to notice that its leader is gone, and a paused process has no ticks. So after a pause, it may take a very old
+ * state for up to date. {@link #provenNs} waits for these ticks.
  *
  * <p>Threading: the consensus duty cycle calls {@link #tick}, and any thread may read.
  */
 final class StateAge {
     static final long NONE = Long.MAX_VALUE;
 
-    /** Last time at which the state contained everything that was committed. Before the first one, the start of the node. */
+    /** Last time at which the state contained everything that was committed. Initially, the time at which the node started. */
     private final AtomicLong currentAtNs;
 
     /** Like {@link #currentAtNs}, but not updated for some ticks after a pause. */
@@ -34,7 +34,7 @@ final class StateAge {
     /**
      * Starts the measurement.
      *
-     * @param pauseNs a longer time between two ticks is a pause
+     * @param pauseNs if two ticks are further apart than this, the process was paused
      * @param noticeTicks maximum number of ticks until the node notices that its leader is gone
      */
     StateAge(final long startNs, final long pauseNs, final int noticeTicks) {

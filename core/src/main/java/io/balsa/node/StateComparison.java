@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Both nodes have the same log.
  *   <li>Both have the same build of the state machine, as far as its command version shows. Another build may compute another hash.
- *   <li>Both have applied the entries since their last start or snapshot, and not only received the state.
+ *   <li>Both have reached the index by applying entries, and not just by loading a snapshot.
  * </ul>
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only for a report or a new peer.
@@ -169,7 +169,9 @@ final class StateComparison implements StateHashHandler {
         }
     }
 
-    /** If this node is behind, it keeps the first hash and ignores later ones. Otherwise, it might never reach the newest one. */
+    /**
+     * If this node is behind, it keeps the first hash and ignores later ones. Otherwise, it might never reach the index of the newest hash.
+     */
     @Override
     public void onStateHash(final int from, final int commandVersion, final long index, final long hash) {
         final Replica other = other(from);

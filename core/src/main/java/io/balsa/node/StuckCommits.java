@@ -10,12 +10,13 @@ import io.balsa.consensus.quorum.VoteResult;
  * Detects a leader that cannot commit although a majority answers it. The other nodes then store none of its entries, for example because
  * their disks are full.
  *
- * <p>One of these nodes should then be leader: it can reject writes because of its full disk, and still answer queries. This node could not
- * answer queries in a later term. A leader answers queries only after it has committed an entry of its own term, and the others have no
- * space for the entries before it.
+ * <p>One of these nodes should then be leader: it can reject writes because of its full disk, and still answer queries. If this node were
+ * elected again in a later term, it could not answer queries. A leader answers queries only after it has committed an entry of its own
+ * term, and the others have no space for the entries before it.
  *
- * <p>So the next leader must have exactly those entries that a majority stores. With fewer entries, it gets too few votes. With more, it
- * cannot commit them either. A normal election would often choose an unsuitable node, so this node asks a suitable one to take over.
+ * <p>So the next leader must have exactly the entries that a majority stores. A node with fewer entries gets too few votes. A node with
+ * more entries cannot commit them either. A normal election would often choose an unsuitable node, so this node asks a suitable one to take
+ * over.
  *
  * <p>If there is no such node, this one stays leader, rejects writes, and answers queries. If it cannot answer queries either, it steps down,
  * unless the others have no majority without it.
@@ -63,7 +64,7 @@ final class StuckCommits {
             commitIndex = NONE;
             return;
         }
-        // An operator who lifts the rule for two zones starts a new attempt.
+        // An operator who turns off the two-zone rule starts a new attempt.
         if (raft.commitIndex() != commitIndex || raft.status().groupCommit() != neededZones) {
             neededZones = raft.status().groupCommit();
             commitIndex = raft.commitIndex();

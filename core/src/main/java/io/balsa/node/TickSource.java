@@ -4,7 +4,7 @@ package io.balsa.node;
  * Produces ticks from a monotonic clock.
  *
  * <p>After a pause of the process, there is only one tick. With many ticks at once, the node would conclude that the leader had been silent
- * for a long time, although the node itself had not listened.
+ * for a long time. In fact, the node itself was not listening.
  *
  * <p>Threading: one owner.
  */
@@ -28,7 +28,7 @@ final class TickSource {
         return true;
     }
 
-    /** Returns how many ticks were left out before the last one, because the node was busy or paused. */
+    /** Returns how many ticks were skipped before the last one, because the node was busy or paused. */
     long missedTicks() {
         return missedTicks;
     }

@@ -9,8 +9,8 @@ package io.balsa.node;
  *        |<------ older -------->|<--- newer ---->|
  * </pre>
  *
- * <p>Two sums are sufficient. After everything up to the middle was applied, the newer sum replaces the older one. Threading: the consensus
- * duty cycle.
+ * <p>The class keeps two sums: one for older and one for newer commands. When all older commands are applied, the newer sum replaces the
+ * older one. Threading: the consensus duty cycle.
  */
 final class UnappliedBytes {
     private long middleIndex;

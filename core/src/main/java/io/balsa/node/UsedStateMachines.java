@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Remembers the state machines that nodes of this process have or had. A node applies its whole log to its state machine, so a second node,
- * or the same one after a restart, would apply commands twice.
+ * Remembers the state machines that nodes of this process use or have used. A node applies its whole log to its state machine. If a second
+ * node or a restarted node reused the state machine, commands would be applied twice.
  *
  * <p>Threading: any thread.
  */

@@ -20,13 +20,13 @@ import java.util.function.ToLongFunction;
  * become leader again.
  *
  * <p>So each new voter starts as a learner and must acknowledge two membership entries. The first acknowledgement shows that it has
- * everything that was committed before. The second entry informs it that the first one is committed. A node that knows this votes, even if
- * it had lost entries.
+ * everything that was committed before. The second entry informs it that the first one is committed. Once it knows this, the node may vote,
+ * even if it had lost entries.
  *
  * <p>Threading: the consensus duty cycle.
  */
 final class VoterAdmission {
-    /** A change without effect. Its entry is empty, so all nodes have space for it. */
+    /** A no-op change. Its entry is empty, so all nodes have space for it. */
     static final MembershipChange NOTHING = MembershipChange.of(Operation.UPDATE, 0);
 
     private static final int ENTRIES_EACH = 2;
@@ -118,7 +118,7 @@ final class VoterAdmission {
         return Arrays.stream(voterIds).filter(condition).findFirst().orElse(0);
     }
 
-    /** Returns whether another change has removed the next voter after this one had added it as a learner. */
+    /** Returns whether another change has removed the next voter, after this change had added it as a learner. */
     boolean isOverruled() {
         return (awaitedIndex != 0 || acknowledgedEntries > 0)
                 && admittedVoters < voterIds.length

@@ -8,8 +8,8 @@ import org.agrona.collections.Int2IntHashMap;
 /**
  * Passes the zones of the members to the core, see {@link NodeSetting#ZONE}.
  *
- * <p>Each node reports its zone at the start of each connection. No other node stores it: a leader needs only the zones of the members that
- * acknowledge its entries. Only the rule is in the log, see {@link ZoneRule}.
+ * <p>Each node reports its zone at the start of each connection. The other nodes do not store it on disk: a leader needs only the zones of
+ * the members that acknowledge its entries. Only the rule is in the log, see {@link ZoneRule}.
  *
  * <p>Threading: the consensus duty cycle.
  */

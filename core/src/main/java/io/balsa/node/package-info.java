@@ -6,7 +6,7 @@
  * once. {@code OutputRouter} passes each output to the part that executes it.
  *
  * <p>A node accesses disk, clock, random numbers, peers and clients only through its {@link io.balsa.node.Environment}. By default, this is
- * the environment of the machine. Requests of operators, for other members or another leader, are handled by {@code AdminRequests}.
+ * the environment of the machine. {@code AdminRequests} handles operator requests to change the members or the leader.
  *
  * <h2>Threads</h2>
  *
@@ -33,8 +33,8 @@
  *
  * <p>A {@link io.balsa.node.LeadershipListener} is notified when its node becomes leader. It is also notified when the node may lose
  * leadership, before another node can be elected. For this, {@code LeadershipNotice} asks the core whether this leader has a lease. All
- * voters respect leases, except those of the first release. While such a member is connected, there is no lease. A leader renews its lease
- * only if it has listeners or gets queries with {@link io.balsa.client.ReadMode#LEASE}, because this needs messages.
+ * voters respect leases, except voters that run the first release. While such a member is connected, there is no lease. A leader renews its
+ * lease only if it has listeners or gets queries with {@link io.balsa.client.ReadMode#LEASE}, because this needs messages.
  *
  * <h2>Snapshots</h2>
  *
@@ -46,8 +46,8 @@
  *
  * <h2>Full disk</h2>
  *
- * <p>Only a new snapshot makes the log shorter. So a node takes it while the disk still has space for it, and its log leaves this space free
- * ({@code SnapshotSpace}).
+ * <p>The log can be compacted only after a new snapshot. So a node takes a snapshot while the disk still has space for one, and its log
+ * leaves this space free ({@code SnapshotSpace}).
  *
  * <p>The node allocates disk space before it needs it. While a leader has no space for the next log segment, it rejects writes but still
  * answers queries. It also asks another node, which may have space, to become leader. A follower without space ignores appends, and the
@@ -87,8 +87,8 @@
  * <ul>
  *   <li>{@code NodeRecovery} stores a mark in the data directory, so that the restriction survives a restart. After a repair, the mark is
  *       already there.
- *   <li>{@code PeerIndexes} stores how much of the log each other member has had. {@code PeerReports} tells that member on each new
- *       connection, before it can ask for a vote.
+ *   <li>{@code PeerIndexes} stores the highest log index that each other member has reported. {@code PeerReports} sends this index back to
+ *       the member on each new connection, before any vote request.
  *   <li>{@code FirstElection} gives the other members time to connect before a node without data starts an election. In a cluster that grew,
  *       nodes with emptied disks can be a majority of the first members.
  * </ul>
@@ -109,8 +109,9 @@
  *   <li>A log has no origin, for example after the upgrade of an old cluster. The next leader that supports origins adds one. If the first
  *       entries are already deleted, or disks are full, this happens only when all members are connected, run such a release and have disk
  *       space.
- *   <li>A client learns the origin only when it connects to a leader. If the log had none at each of those times, the client keeps its
- *       session after all nodes were emptied. If a new leader replaces the first origin that it has learned, the client opens a new session.
+ *   <li>A client learns the origin only when it connects to a leader. If the log had no origin at any of those times, the client keeps its
+ *       session after all nodes were emptied. If a new leader replaces the first origin that it has learned, the client opens a new
+ *       session.
  *   <li>A node does not know yet that the first entry of its log is committed. Another log may replace it, as Raft replaces any entry that
  *       is not known to be committed.
  * </ul>
@@ -118,8 +119,8 @@
  * <h2>Replicas that differ</h2>
  *
  * <p>A state machine that is not deterministic makes replicas differ, and Raft cannot notice this. If the state machine has a
- * {@link io.balsa.statemachine.StateMachine#quickHash quickHash}, all nodes take it at the same indexes and send it to each other.
- * {@code StateComparison} reports the first two indexes between which two replicas became different.
+ * {@link io.balsa.statemachine.StateMachine#quickHash quickHash}, all nodes compute the hash at the same indexes and send it to each other.
+ * {@code StateComparison} reports the last index at which two replicas were equal, and the first at which they differed.
  *
  * <h2>Stage times</h2>
  *
@@ -135,7 +136,7 @@
  * <p>All commands of a batch have the same times, because the times are those of the duty cycle. The waiting time in the ingress ring is
  * measured only from the previous cycle on. So it is too short if the core accepted no requests for several cycles.
  *
- * <p>Recording costs very little: mostly the calls of the clock, which all commands of a batch share.
+ * <p>Recording costs very little: mostly the clock reads, which all commands of a batch share.
  *
  * <h2>Monitoring</h2>
  *

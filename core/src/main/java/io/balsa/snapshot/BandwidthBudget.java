@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
  * Limits the number of bytes sent per second. The available bytes increase with time, but never above the amount of one tick. So there is
  * no burst after a pause.
  *
- * <p>A part may be sent if any bytes are available. If the part is longer, the rest is subtracted from later ticks. So the average rate is
- * exact for all part lengths.
+ * <p>A part may be sent if any bytes are available. If the part is longer than the available bytes, the difference is subtracted in later
+ * ticks. So the average rate is exact for all part lengths.
  *
  * <p>Threading: one owner.
  */

@@ -3,7 +3,7 @@ package io.balsa.snapshot;
 import java.util.zip.CRC32C;
 
 /**
- * Computes one checksum of the checksums of all parts, in order. It detects parts that are valid but belong to another file.
+ * Combines the checksums of all parts, in order, into one checksum. It detects parts that are valid but belong to another file.
  *
  * <p>Threading: one owner.
  */

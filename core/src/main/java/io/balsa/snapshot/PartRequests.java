@@ -2,7 +2,7 @@ package io.balsa.snapshot;
 
 /**
  * Decides when a receiver requests which parts. A few parts are always requested in advance. If no part arrives for some time, the receiver
- * requests again all parts from the next missing one on.
+ * requests the parts again, starting with the first missing one.
  *
  * <p>Threading: one owner.
  */

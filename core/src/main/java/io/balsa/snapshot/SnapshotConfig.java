@@ -13,7 +13,7 @@ import io.balsa.codec.StoredRecord;
 public record SnapshotConfig(int chunkLength, int retainedCount, long sendBytesPerSecond) {
     /** Minimum length of a chunk in bytes. */
     public static final int MIN_CHUNK_LENGTH = 4 * 1024;
-    /** Maximum length of a chunk in bytes. If a file names a longer one, it is damaged. */
+    /** Maximum length of a chunk in bytes. A file that specifies a longer chunk is damaged. */
     public static final int MAX_CHUNK_LENGTH = 256 * 1024;
 
     /** Checks the ranges. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Copies snapshots to backups, and backups into new data directories. Each part is checked during the copy. A copy appears under its name
  * only when it is complete.
  *
- * <p>Threading: stateless; blocks for the disk. Errors: {@link StorageException}. A failed copy leaves no file. A crash may leave a file
+ * <p>Threading: stateless; does blocking disk I/O. Errors: {@link StorageException}. A failed copy leaves no file. A crash may leave a file
  * whose name ends with {@value #UNFINISHED}.
  */
 public final class SnapshotCopy {
@@ -34,7 +34,7 @@ public final class SnapshotCopy {
      *
      * @param progress receives the number of bytes of each chunk after it was read
      * @return the description of the snapshot
-     * @throws StorageException if the file is damaged, or not a snapshot with a state
+     * @throws StorageException if the file is damaged, is not a snapshot, or is the snapshot of a witness
      */
     public static SnapshotFile verify(final Disk disk, final Path file, final LongConsumer progress) {
         try (SnapshotReader reader = SnapshotReader.open(disk, file)) {
@@ -75,7 +75,7 @@ public final class SnapshotCopy {
     }
 
     /**
-     * Copies a snapshot without changes. Reads and checks the copy before it gets its name.
+     * Copies a snapshot byte for byte. Verifies the copy before it is renamed to its final name.
      *
      * @param to path of the copy, which must not exist yet
      */
@@ -115,8 +115,9 @@ public final class SnapshotCopy {
             disk.createDirectories(directory);
             disk.syncDirectory(dataDirectory);
             final SnapshotHead old = reader.head();
-            // The new log has a limit for responses from its start, so no member of the new cluster uses the limit in
-            // its own settings.
+            // The new log has a limit for responses from its first entry on, so no member of the new cluster uses the
+            // limit in its own
+            // settings.
             final int limit = old.maxResponseBytes() == 0 ? SessionOpenPayload.FIRST_LIMIT : old.maxResponseBytes();
             final SnapshotHead head = new SnapshotHead(owner, 1, old.index(), old.term(), membership, old.chunkLength())
                     .with(limit, old.commandVersion());

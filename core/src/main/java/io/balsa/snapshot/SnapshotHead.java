@@ -30,7 +30,7 @@ import org.agrona.DirectBuffer;
  * @param chunkLength length of all chunks in bytes; only the last chunk can be shorter
  * @param maxResponseBytes limit for responses at that entry in bytes, 0 if the log sets no limit
  * @param commandVersion command version at that entry
- * @param hasState false for the snapshot of a witness, in which only this head has a meaning
+ * @param hasState false for the snapshot of a witness, in which only this head is meaningful
  */
 public record SnapshotHead(
         StorageIdentity writer,

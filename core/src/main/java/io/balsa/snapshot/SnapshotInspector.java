@@ -12,7 +12,7 @@ import java.util.function.LongConsumer;
 /**
  * Reads all snapshots in a data directory and reports which ones are damaged. It changes nothing, so the node can be running.
  *
- * <p>Threading: stateless; blocks for the disk. Errors: {@link StorageException} if the directory cannot be listed. Damaged files are
+ * <p>Threading: stateless; does blocking disk I/O. Errors: {@link StorageException} if the directory cannot be listed. Damaged files are
  * reported in the result.
  */
 public final class SnapshotInspector {

@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a snapshot. It returns either the state from start to end, or single parts by number. All returned bytes were checked.
  *
- * <p>The state is complete when {@link #remaining} is 0. With the last chunk, the reader also compares the checksum of all checksums, which
- * proves that all parts belong to the same file.
+ * <p>The state is complete when {@link #remaining} is 0. With the last chunk, the reader also verifies the combined checksum of all parts,
+ * which proves that all parts belong to the same file.
  *
  * <p>The reader does not map the file into memory. A mapping is limited to 2 GiB, and it has no advantage for bytes that are read only
  * once.
  *
- * <p>Threading: one thread, which blocks for the disk. Ownership: the result of {@link #part} is borrowed until the next call. Errors: a
+ * <p>Threading: one thread, which does blocking disk I/O. Ownership: the result of {@link #part} is borrowed until the next call. Errors: a
  * {@link StorageException} that names file, offset, expected and found values.
  */
 public final class SnapshotReader implements SnapshotSource, AutoCloseable {

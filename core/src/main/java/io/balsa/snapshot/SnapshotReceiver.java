@@ -24,18 +24,19 @@ import org.jspecify.annotations.Nullable;
  * requests them again ({@link PartRequests}). All other parts are ignored. So parts may be lost, repeated or late, or come from several
  * nodes.
  *
- * <p>The received parts are in a file whose name contains the {@link SnapshotId}. The file survives a restart, and the start of another
- * snapshot. {@link #begin} with the same id continues after the last valid part.
+ * <p>The received parts are in a file whose name contains the {@link SnapshotId}. The file is kept after a restart, and also when the
+ * transfer of another snapshot starts. {@link #begin} with the same id continues after the last valid part.
  *
  * <p>At most two such files are kept. A file is deleted when a snapshot is complete, when the node has a newer snapshot, or when the file
  * is too old ({@link #longestBegun}). When a third snapshot begins, the shorter of the two files is deleted. A file is also deleted when
  * another snapshot needs its space. A file uses disk space only for received and checked bytes, not for the length that the sender
  * announces.
  *
- * <p>Threading: one thread, which blocks for the disk, so not the consensus thread. Ownership: buffers are borrowed for the call.
+ * <p>Threading: one thread, which does blocking disk I/O. So it must not be the consensus thread. Ownership: buffers are borrowed for the
+ * call.
  *
  * <p>Errors: after an {@link IOException}, the caller may begin the snapshot again. The received parts are deleted. This is also true for a
- * full disk, because the log needs the space more. The parts are kept only if the error was a lack of memory.
+ * full disk, because the log needs the space more. The parts are kept only if the error was caused by a lack of memory.
  */
 public final class SnapshotReceiver implements AutoCloseable {
     /** The result of {@link #begin}. */
@@ -326,8 +327,8 @@ public final class SnapshotReceiver implements AutoCloseable {
     }
 
     /**
-     * Deletes all partial files except two: that of the snapshot that begins, and the longest of the others. Otherwise a node that is too
-     * slow to receive any snapshot would keep a file for each one.
+     * Deletes all partial files except two: the file of the snapshot that begins now, and the longest of the others. Otherwise a node that
+     * is too slow to receive any snapshot would keep a file for each one.
      *
      * <p>The longest file is kept even if no member has its snapshot any more. So the node can try the two snapshots alternately, without
      * losing parts.
@@ -376,7 +377,7 @@ public final class SnapshotReceiver implements AutoCloseable {
      * Counts the valid parts of a file and writes them again. After a failed sync, the page cache may contain data that the device does not
      * have, and a later sync saves only newly written data.
      *
-     * <p>The last part is always requested again, because the file is published with it.
+     * <p>The last part is always requested again, because its arrival publishes the file.
      */
     private void readAgain(final SnapshotId snapshot, final DiskFile found) throws IOException {
         final long length = found.size();

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The sender does not have to be the leader. Any node that has the file can send it. A file that is deleted while it is being sent can
  * still be read to its end.
  *
- * <p>Threading: one thread, which blocks for the disk. Ownership: buffers are borrowed for the call. Errors: a {@link StorageException} if
- * the file is damaged or cannot be read; the request of that node is then removed.
+ * <p>Threading: one thread, which does blocking disk I/O. Ownership: buffers are borrowed for the call. Errors: a {@link StorageException}
+ * if the file is damaged or cannot be read; the request of that node is then removed.
  */
 public final class SnapshotSender implements AutoCloseable {
     /** Sends parts to other nodes. */
@@ -92,15 +92,15 @@ public final class SnapshotSender implements AutoCloseable {
         }
     }
 
-    /** Returns whether the file was deleted, and the disk has little space for the next snapshot without closing it. */
+    /** Returns whether the file was deleted, and the next snapshot may need the space that closing the file would free. */
     private boolean usesNeededSpace(final Request request) {
         return store.find(request.id) == null
                 && store.spareBytes() < request.reader.file().length();
     }
 
     /**
-     * Handles a request for parts. If it starts where the previous request ended, it continues that one. Otherwise it replaces it. A
-     * request with numbers out of range has no effect.
+     * Handles a request for parts. If it starts where the previous request ended, it extends the previous request. Otherwise it replaces
+     * that request. A request with numbers out of range has no effect.
      *
      * @param fromPart number of the first part, from 0
      * @param count maximum number of parts; the file may have fewer
@@ -146,7 +146,7 @@ public final class SnapshotSender implements AutoCloseable {
     }
 
     /**
-     * Sends the requested parts, as far as the bandwidth and the handler allow it.
+     * Sends the requested parts, as long as there is bandwidth and the handler accepts them.
      *
      * @return number of sent parts
      */

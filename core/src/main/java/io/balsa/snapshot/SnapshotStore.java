@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Older snapshots are kept for two reasons. The newest one may turn out to be damaged, and other nodes may have received part of an
- * older one. Both need the log entries after the older snapshot: {@link #neededAfter} returns where these entries start. If the disk is
- * full, only the newest snapshot is kept, even while the next one is written.
+ * older one. In both cases, the log entries after the older snapshot are needed: {@link #neededAfter} returns where these entries start. If
+ * the disk is full, only the newest snapshot is kept, even while the next one is written.
  *
  * <p>Threading: any thread may call {@link #latest}. A writer and a receiver may run on different threads at the same time.
  *
@@ -89,7 +89,7 @@ public final class SnapshotStore {
     /**
      * Opens the directory and finds the newest undamaged snapshot. Creates the directory if necessary, and deletes unfinished files.
      *
-     * <p>Renames damaged snapshots if the log contains all entries after the remaining one, see {@link #damages}.
+     * <p>Renames damaged snapshots if the log contains all entries after the newest undamaged one, see {@link #damages}.
      *
      * @param dataDirectory data directory of the node
      * @param owner the node; its snapshots may come from other nodes of the same cluster
@@ -107,7 +107,8 @@ public final class SnapshotStore {
         try {
             disk.createDirectories(directory);
             // This is necessary also for existing directories. An earlier process may have ended before it synced them,
-            // and the log is deleted up to a snapshot that has its final name.
+            // and the log is
+            // compacted as soon as a snapshot has its final name.
             disk.syncDirectory(dataDirectory);
             disk.syncDirectory(directory);
             final SnapshotStore store = new SnapshotStore(disk, directory, owner, config);
@@ -235,9 +236,9 @@ public final class SnapshotStore {
     }
 
     /**
-     * Returns the last log index that is not needed any more. All kept snapshots can be used only if the log contains the entries after the
-     * oldest one. The result is 0 until the store has the configured number of snapshots, because the empty first state counts as one.
-     * After {@link #keepOnlyNewest}, no entry before the remaining snapshot is needed.
+     * Returns the index up to which the log may be deleted. All kept snapshots can be used only if the log contains the entries after the
+     * oldest one. The result is 0 until the store has the configured number of snapshots, because the empty initial state counts as a
+     * snapshot. After {@link #keepOnlyNewest}, no entry before the remaining snapshot is needed.
      */
     public long neededAfter() {
         return Math.max(sufficientIndex, retained.size() < config.retainedCount() ? 0 : oldestIndex());
@@ -370,8 +371,8 @@ public final class SnapshotStore {
     }
 
     /**
-     * Deletes all snapshots except the newest, because the disk is full. The node then needs neither the log before it nor the empty first
-     * state. Before that, checks the whole file, because no other one can replace it.
+     * Deletes all snapshots except the newest, because the disk is full. The node then no longer needs the log before that snapshot. The
+     * method first verifies the whole newest snapshot, because there will be no other to replace it.
      *
      * @throws StorageException if the newest snapshot cannot be read; all snapshots are then kept. If it is damaged, the node no longer uses
      *     it

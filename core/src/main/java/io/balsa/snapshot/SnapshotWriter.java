@@ -16,8 +16,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Writes a snapshot in chunks and publishes it when the state is complete.
  *
- * <p>Threading: one thread, which blocks for the disk, so not the consensus thread. Ownership: buffers are borrowed for the call. Writing a
- * chunk allocates no memory.
+ * <p>Threading: one thread, which does blocking disk I/O. So it must not be the consensus thread. Ownership: buffers are borrowed for the
+ * call. Writing a chunk allocates no memory.
  *
  * <p>Errors: after an {@link IOException}, the snapshot can no longer be published, and {@link #close} deletes the file.
  */
@@ -124,7 +124,7 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
     /**
      * Completes the snapshot: makes the file durable and publishes it as the newest snapshot.
      *
-     * @return the newest snapshot; this is another one if a newer one was received in the meantime, and this one is then discarded
+     * @return the newest snapshot; if a newer snapshot was received in the meantime, that one is returned, and this one is discarded
      * @throws IOException if the disk fails; if only an older file could not be deleted, this snapshot is published anyway
      */
     public SnapshotFile publish() throws IOException {

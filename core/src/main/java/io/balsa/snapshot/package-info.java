@@ -24,8 +24,8 @@
  *   part 0    part 1          part 2                    part n    part n + 1
  * </pre>
  *
- * <p>Each part has its own checksum, and starts and ends at a sector boundary. The end contains another checksum of all these checksums. So
- * parts of two files cannot form a valid file. The checksums cover every byte of the file.
+ * <p>Each part has its own checksum, and starts and ends at a sector boundary. The last record contains a checksum over all these
+ * checksums. So parts of two files cannot form a valid file. The checksums cover every byte of the file.
  *
  * <p>All copies of the file have the same bytes on all nodes. So any node that has the file can send its parts exactly as they are on disk,
  * and the receiver checks the original checksums. The head names the node that created the file. A node accepts files from all nodes of its
@@ -36,8 +36,8 @@
  * <p>A snapshot is first written under a temporary name. It is then synced and renamed, and the directory is synced. Only after that are
  * older snapshots deleted. So after a crash at any time, the old or the new snapshot is complete.
  *
- * <p>If a file with the final name is incomplete, it was therefore damaged later. The node then reports the damage and uses the previous
- * snapshot, if its log still contains all entries after that one. Otherwise it does not start.
+ * <p>So if a file with its final name is incomplete, it was damaged later. The node then reports the damage and uses the previous snapshot,
+ * if its log still contains all entries after that one. Otherwise it does not start.
  *
  * <p>A node that finds damage while it runs takes another snapshot at once, and keeps the damaged file until then. The disk may be able to
  * read the file later, and the node could not start without any snapshot.

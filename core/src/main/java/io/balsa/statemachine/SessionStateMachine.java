@@ -4,9 +4,10 @@ package io.balsa.statemachine;
  * A state machine that is notified when client sessions open and end. It can hold something for a client, such as a lock, and release it
  * when the session ends.
  *
- * <p>{@link CommittedCommand#sessionId} is the session of a command. The state machine learns that a session is open before its first
- * command, and that it has ended after its last one. Like commands, these calls have the same position in the log on all nodes. The same
- * rules for determinism and exceptions apply as for {@link #apply}. The session opens or ends even if the method throws an exception.
+ * <p>{@link CommittedCommand#sessionId} is the session of a command. The state machine learns of a new session before the session's first
+ * command. It learns of the end after the last command. Like commands, these calls have the same position in the log on all nodes. The
+ * rules of {@link #apply} for determinism and exceptions also hold for these calls. The session opens or ends even if the method throws an
+ * exception.
  *
  * <p>A client closes its session when the client itself is closed. If its process or connection ends, the session remains open, so that the client
  * can continue in it. To release something after a time, use a {@link TimedStateMachine} as well.
@@ -27,7 +28,7 @@ public interface SessionStateMachine extends StateMachine {
     /**
      * Called when a client has opened a session.
      *
-     * @param sessionId a number that is never used again
+     * @param sessionId id of the session; ids are never reused
      */
     void onSessionOpened(long sessionId);
 

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li><b>Copy on write</b>: the state is in pages or in persistent data structures. A page that belongs to the view is copied before it
- *       is changed. After the view is closed, the pages that only it needed are released. The cost depends on the number of changes during
- *       the snapshot. The key-value store in {@code io.balsa.kv} works this way.
+ *       is changed. After the view is closed, the pages that only the view used are released. The cost depends on the number of changes
+ *       during the snapshot. The key-value store in {@code io.balsa.kv} works this way.
  *   <li><b>Copy of the memory</b>: the view copies the whole state at once. This is simple, and fast enough for a state of a few megabytes.
  *   <li><b>Iterator at a version</b>: each item keeps the versions that a view may still need, and the view reads the versions at its
  *       index. This fits state machines that store versions anyway.
@@ -35,16 +35,16 @@ public interface StateMachine extends AutoCloseable {
     /** Highest possible command version. */
     int MAX_COMMAND_VERSION = 65_534;
 
-    /** Result of {@link #usersSince} for a state machine that does not know users. */
+    /** Result of {@link #usersSince} for a state machine that does not support users. */
     int NO_USERS = Integer.MAX_VALUE;
 
     /**
      * Returns the newest command version that this state machine can apply. The first build has version 0, which is the default. Increase
-     * it in each build that applies any command differently, or knows a new one.
+     * the version in each build that adds a command or changes how a command is applied.
      *
      * <p>During a rolling upgrade, old and new builds apply the same log. So a new build must behave exactly like the previous build until
-     * {@link CommittedCommand#version} returns the new version. This includes the responses to commands that the previous build did not
-     * know, because an old leader accepts them into the log.
+     * {@link CommittedCommand#version} returns the new version. Until then, it must also answer new kinds of commands as the previous build
+     * does, because an old leader accepts them into the log.
      *
      * <p>The leader activates a version as soon as all members can apply it. A node with an older state machine then stops and reports the
      * reason.
@@ -54,11 +54,11 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Returns the first command version in which sessions have users, see {@link CommittedCommand#user}. Only clients with the same user
-     * can then continue or close a session, or receive its events.
+     * Returns the first command version in which sessions have users, see {@link CommittedCommand#user}. From that version on, only clients
+     * with the same user can continue or close a session, or receive its events.
      *
-     * <p>Return 0 in a new service. If an earlier build did not know users, return the new {@link #commandVersion}: sessions that are opened
-     * before it is active have no user. The default is {@link #NO_USERS}.
+     * <p>Return 0 in a new service. If an earlier build did not support users, return the new {@link #commandVersion}. Sessions that are
+     * opened before that version is active have no user. The default is {@link #NO_USERS}.
      */
     default int usersSince() {
         return NO_USERS;
@@ -72,8 +72,8 @@ public interface StateMachine extends AutoCloseable {
      * the same way, otherwise the replicas differ.
      *
      * <p>If the problem affects only this node, such as a failed disk of the state machine, the node must stop: throw an
-     * {@link ApplyException}. The node also stops after an {@link Error}, such as a lack of memory, and after an exception that has one of
-     * these as its cause. After a restart, it applies the command again.
+     * {@link ApplyException}. The node also stops after an {@link Error}, such as a lack of memory, and after an exception that is caused
+     * by an {@code Error} or an {@code ApplyException}. After a restart, it applies the command again.
      */
     void apply(CommittedCommand command, ResponseWriter response);
 
@@ -152,13 +152,13 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Returns a hash of the state, or of its most important parts, without delay. The nodes of a running cluster call it at the same indexes of
+     * Quickly returns a hash of the state, or of its most important parts. The nodes of a running cluster call it at the same indexes of
      * the log, compare the results, and report replicas that differ. The default of 0 means that they cannot be compared.
      *
-     * <p>It must be equal on all nodes that have applied the same commands, even after a restart and after {@link #loadSnapshot}. So it must
-     * depend only on the state. For a small state, return {@link #stateHash}. For a large state, keep a sum of the hashes of all items. With
-     * each change, subtract the hash of the old item and add that of the new one. A build that computes the hash differently needs a higher
-     * {@link #commandVersion}.
+     * <p>The hash must be equal on all nodes that have applied the same commands, even after a restart and after {@link #loadSnapshot}. So
+     * it must depend only on the state. For a small state, return {@link #stateHash}. For a large state, keep a sum of the hashes of all
+     * items. With each change, subtract the hash of the old item and add the hash of the new item. A build that computes the hash
+     * differently needs a higher {@link #commandVersion}.
      *
      * <p>No command is applied meanwhile, so the method should take at most a millisecond. If it throws an exception, the state is not compared.
      */
@@ -178,7 +178,7 @@ public interface StateMachine extends AutoCloseable {
 
     /**
      * Replaces the whole state with one that a {@link StateSnapshot} has written, perhaps on another node. Must read all bytes, so that
-     * {@link SnapshotSource#remaining} is 0 afterwards. If a view is still open, it must keep its content.
+     * {@link SnapshotSource#remaining} is 0 afterwards. If a view is still open, the content of the view must not change.
      *
      * @throws RuntimeException if the bytes are damaged or not a valid state; the node then stops, because the state may be partly replaced
      */

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * A block of memory outside the heap for replicated state.
  *
  * <p>If the process has reached {@code -XX:MaxDirectMemorySize}, the block is still allocated, directly from the operating system. This is
- * necessary because a committed command must be applied. Without memory for it, the node would stop, and stop again at the same command
- * after each restart, and so would all other nodes.
+ * necessary because a committed command must be applied. Without the memory, the node would stop at this command, also after each restart.
+ * All other nodes would stop, too.
  *
  * <p>The limit is enforced earlier: the leader rejects commands that would make the state larger, before they are in the log
  * ({@link StateMachine#canTake}). {@link #freeBytes} returns how much memory is left.

@@ -12,8 +12,8 @@ import java.io.IOException;
  */
 public interface StateSnapshot extends AutoCloseable {
     /**
-     * Writes the next bytes of the state, at most about 100 KB. The number must be limited because the node may be stopped between two
-     * calls, and because other work shares the disk.
+     * Writes the next bytes of the state, at most about 100 KB. Each call must be short, because the node may be stopped between two calls,
+     * and because other work shares the disk.
      *
      * @return whether more bytes follow
      * @throws IOException if the sink throws it; the snapshot is then closed
@@ -22,7 +22,7 @@ public interface StateSnapshot extends AutoCloseable {
 
     /**
      * Releases the state. Called once, even if not all bytes were written, and before the state machine is closed. The apply thread may
-     * reuse the released memory, so this method must be thread-safe with it.
+     * reuse the released memory, so this method must synchronize with that thread.
      */
     @Override
     void close();

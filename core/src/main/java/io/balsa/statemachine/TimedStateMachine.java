@@ -18,7 +18,7 @@ public interface TimedStateMachine extends StateMachine {
 
     /**
      * Returns the resolution of the clock in milliseconds, at least 1. The time of a command may be too early by this amount. With a higher
-     * value, the log contains fewer entries that set the clock. Timers still expire in time. The default is 1.
+     * value, the log contains fewer entries that set the clock. Timers still expire on time. The default is 1.
      */
     default int timeStepMs() {
         return 1;
@@ -28,11 +28,11 @@ public interface TimedStateMachine extends StateMachine {
     default void useTimers(final Timers timers) {}
 
     /**
-     * Called when a timer has expired. Like a command, it is called at the same position of the log on all nodes, exactly once. The same
-     * rules for determinism and exceptions apply as for {@link #apply}. After an exception, the timer counts as expired.
+     * Called when a timer has expired. Like a command, it is called at the same position of the log on all nodes, exactly once. The rules
+     * of {@link #apply} for determinism and exceptions also hold for this method. After an exception, the timer counts as expired.
      *
      * @param timerId id from {@link Timers#schedule}
-     * @param expiryMs time at which the timer was to expire; {@link Timers#timeMs} can be later
+     * @param expiryMs time for which the timer was scheduled; {@link Timers#timeMs} can be later
      */
     void onTimer(long timerId, long expiryMs);
 }

@@ -19,10 +19,10 @@ public interface Timers {
     long timeMs();
 
     /**
-     * Starts a timer. When it has expired, {@link TimedStateMachine#onTimer} is called once. Timers expire in the order of their times, and
-     * equal times in the order of their ids.
+     * Starts a timer. When it has expired, {@link TimedStateMachine#onTimer} is called once. Timers expire in the order of their times.
+     * Timers with the same time expire in the order of their ids.
      *
-     * <p>If a timer with this id exists, it gets the new time. A time that is not after the current one counts as the next millisecond.
+     * <p>If a timer with this id exists, it gets the new time. If the time is not in the future, the timer expires in the next millisecond.
      *
      * @param timerId any number that the state machine has chosen
      * @param timeMs time in milliseconds since 1970, UTC

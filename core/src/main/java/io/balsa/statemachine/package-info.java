@@ -1,5 +1,5 @@
 /**
- * The interfaces that a service implements, and those that its node provides to it.
+ * The interfaces that a service implements, and the interfaces that the node provides to the service.
  *
  * <p>A service is a {@link io.balsa.statemachine.StateMachine}. It reads commands from a {@link io.balsa.statemachine.CommittedCommand} and
  * writes responses to a {@link io.balsa.statemachine.ResponseWriter}. All nodes apply the same commands in the same order, each one exactly
@@ -28,8 +28,8 @@
  *
  * <p>A snapshot must not load a new class of Agrona buffers. If a process has loaded only {@code UnsafeBuffer}, the JIT compiler calls its
  * methods directly. If another class is loaded later, such as {@code ExpandableArrayBuffer}, the JVM discards all compiled code that relied
- * on this. That is the whole commit path, and clients wait until it is compiled again. Balsa itself uses only one class. A state machine
- * that needs another one should create an instance in its constructor.
+ * on this. This affects the whole commit path, and clients wait until the code is compiled again. Balsa itself uses only
+ * {@code UnsafeBuffer}. A state machine that needs another buffer class should create an instance in its constructor.
  */
 @NullMarked
 package io.balsa.statemachine;

@@ -8,7 +8,8 @@ import javax.security.auth.x500.X500Principal;
 /**
  * Reads the user name from the certificate of a client. It is the common name (CN) of the subject.
  *
- * <p>The certificate of a node names no user. A node also forwards requests of other clients, and these must not get its rights.
+ * <p>The certificate of a node names no user. A node also forwards requests of other clients, and those clients must not get the node's
+ * permissions.
  */
 public final class CertificateUser {
     /** The result if there is no user. */

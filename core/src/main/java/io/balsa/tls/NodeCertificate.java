@@ -34,7 +34,7 @@ public final class NodeCertificate {
         return mismatch(channel instanceof TlsSocket socket ? socket.peerCertificate() : null, clusterId, nodeId);
     }
 
-    /** Returns why a certificate is not that of this node, or null if it names the node or is null. */
+    /** Returns why a certificate does not belong to this node. Returns null if it names the node, or if there is no certificate. */
     static @Nullable String mismatch(
             final @Nullable X509Certificate certificate, final long clusterId, final int nodeId) {
         if (certificate == null) {

@@ -130,7 +130,10 @@ record PemFiles(Path certificate, Path key, Path authorities) {
                 + "; convert it with: openssl pkcs8 -topk8 -nocrypt -in " + key + " -out NEW_FILE");
     }
 
-    /** Checks that a signature of the private key is valid for the public one. While files are being replaced, they may not fit. */
+    /**
+     * Checks that the private key matches the public key, by verifying a signature. While the files are being replaced, the keys may not
+     * match.
+     */
     private static void checkPair(final PrivateKey privateKey, final PublicKey publicKey)
             throws GeneralSecurityException {
         final String algorithm =

@@ -4,16 +4,16 @@ import java.nio.channels.SelectableChannel;
 
 /** A channel that wraps a channel of another provider. */
 interface TlsChannel {
-    /** Returns the channel that is used. */
+    /** Returns the wrapped channel. */
     SelectableChannel inner();
 
     /** Called after the registration with a selector. */
     void onRegistered(TlsKey key);
 
-    /** Returns the operations that the inner channel must wait for, so that the given ones become possible. */
+    /** Translates the owner's interest set into the interest set of the inner channel. */
     int innerInterest(int interest);
 
-    /** The inner channel is ready. Returns the operations that are possible now, among those the owner waits for. */
+    /** The inner channel is ready. Returns which of the owner's requested operations are now possible. */
     int onReady(int innerReady, int interest);
 
     /** Returns whether bytes can be read without the inner channel. */

@@ -43,7 +43,7 @@ public final class TlsConfig {
     private @Nullable Supplier<SSLContext> contexts;
 
     private boolean isTried;
-    /** The own certificate, if {@link TlsTrial} succeeded. */
+    /** The certificate of this side, if {@link TlsTrial} succeeded. */
     private @Nullable X509Certificate own;
 
     private TlsConfig(
@@ -59,7 +59,7 @@ public final class TlsConfig {
      *
      * @param certificate the certificate of this node or client, followed by intermediate ones
      * @param key the private key of this certificate, in PKCS #8 form without a password
-     * @param authorities the certificates of the authorities whose certificates are accepted
+     * @param authorities the certificates of the trusted authorities
      */
     public static TlsConfig ofFiles(
             final TlsMode mode, final Path certificate, final Path key, final Path authorities) {
@@ -68,7 +68,7 @@ public final class TlsConfig {
 
     /**
      * Creates settings with an SSL context of the application. It must have a key and must trust the authorities of the other nodes and
-     * clients. To renew certificates, renew the managers of this context.
+     * clients. To renew certificates, update the key and trust managers of this context.
      */
     public static TlsConfig ofContext(final TlsMode mode, final SSLContext context) {
         Objects.requireNonNull(context);
@@ -97,8 +97,7 @@ public final class TlsConfig {
     }
 
     /**
-     * Returns the settings of all clients of this process that have no other ones. They come from system properties: {@code
-     * balsa.tls.mode} and so on.
+     * Returns the default TLS settings for the clients of this process. They come from system properties: {@code balsa.tls.mode} and so on.
      *
      * @throws IllegalArgumentException if a setting is missing or wrong; the message names it
      */
@@ -153,7 +152,7 @@ public final class TlsConfig {
     }
 
     /**
-     * Returns sockets with these settings, which use the given sockets. If TLS is off, returns the given ones.
+     * Wraps a socket provider in TLS with these settings. If TLS is off, returns the provider unchanged.
      *
      * @throws IllegalArgumentException if a file cannot be read or has the wrong content; the message names it
      */
@@ -170,7 +169,8 @@ public final class TlsConfig {
     }
 
     /**
-     * Returns why the certificate of this side is not that of a node. Returns null if it is, if it is not known, or if TLS is off.
+     * Returns why the certificate of this side does not belong to the given node. Returns null if it matches, if it is not known, or if TLS
+     * is off.
      *
      * @throws IllegalArgumentException if a certificate or key cannot be used
      */

@@ -8,7 +8,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.PKIXReason;
 import javax.net.ssl.SSLException;
 
-/** Explains why there is no connection with TLS. */
+/** Explains why a TLS connection failed. */
 final class TlsFailure {
     private TlsFailure() {}
 
@@ -30,7 +30,10 @@ final class TlsFailure {
         return new IOException("no TLS connection: " + reason, failure);
     }
 
-    /** Explains failures for which the JDK has no type of exception. Only the wording depends on this; other texts are passed on. */
+    /**
+     * Explains failures for which the JDK has no type of exception. This affects only the wording of the message. Unknown texts are
+     * returned unchanged.
+     */
     private static String explain(final String text) {
         if (text.matches(".*[Ee]mpty (client )?certificate chain")) {
             // A client sends no certificate if its authority is not among those that the server asks for.

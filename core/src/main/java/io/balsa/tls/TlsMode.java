@@ -6,7 +6,7 @@ public enum TlsMode {
     OFF,
     /**
      * Accepts both kinds. Opens connections with TLS, or plain ones if the other side does not use TLS. With this mode, a running cluster
-     * changes from one kind to the other. It does not protect from attackers.
+     * can switch from plain connections to TLS, or back. It does not protect from attackers.
      */
     OPTIONAL,
     /** Only connections with TLS. */

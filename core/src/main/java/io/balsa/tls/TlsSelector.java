@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
  * A selector for {@link TlsSocket} and {@link TlsListener}. It waits in the selector of the inner channels. It also reports sockets that hold
  * decrypted bytes, because the inner selector knows nothing about these.
  *
- * <p>Only the methods with an action report ready keys.
+ * <p>Only the {@code select} methods that take an action report ready keys.
  *
  * <p>Threading: one thread, except {@link #wakeup} and {@link #resume}.
  */
 final class TlsSelector extends AbstractSelector {
     private static final Consumer<SelectionKey> NO_ACTION = key -> {};
     /**
-     * Maximum number of handshakes continued per selection; the others follow in the next ones. When a node becomes leader, all clients
-     * connect at once, and it must send heartbeats meanwhile.
+     * Maximum number of handshakes continued per selection; the others wait for the next selections. When a node becomes leader, all
+     * clients connect at once, and the node must still send heartbeats.
      */
     private static final int MOST_RESUMED = 16;
 
@@ -61,12 +61,12 @@ final class TlsSelector extends AbstractSelector {
         }
     }
 
-    /** Bytes of this channel can be read. */
+    /** Records that this channel has bytes to read. */
     void queue(final TlsKey key) {
         unread.add(key);
     }
 
-    /** This channel can continue its handshake. */
+    /** Records that this channel can continue its handshake. */
     void resume(final TlsKey key) {
         resumed.add(key);
         inner.wakeup();

@@ -63,7 +63,10 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         return stream == null ? null : stream.peerCertificate();
     }
 
-    /** Returns whether the other side has sent a whole message of the handshake. This is assumed until there is an engine that reads it. */
+    /**
+     * Returns whether the other side has sent a whole message of the handshake. Returns true as long as there is no engine to read the
+     * message.
+     */
     boolean hasBegunHandshake() {
         return isEncrypted && (stream == null || stream.hasMessage());
     }
@@ -277,8 +280,8 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
     }
 
     /**
-     * Returns why the other side has closed the connection. It checks a client's certificate after the client's handshake is complete. So its
-     * reason may have arrived while the client was already writing.
+     * Returns why the other side has closed the connection. A server checks a client's certificate after the client has completed its
+     * handshake. So the server's alert may have arrived while the client was already writing.
      */
     private static IOException reasonOf(final IOException failure, final TlsStream current) {
         try {

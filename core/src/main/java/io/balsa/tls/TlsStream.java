@@ -16,9 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encrypts the bytes of one socket. No method blocks.
  *
- * <p>The buffers always have the form that is ready to be read: their content is between position and limit. They are heap memory, which is
- * freed with the connection. Direct memory is not used: anyone can open many connections, and freeing their direct memory would cause long
- * pauses.
+ * <p>The buffers are always ready for reading: their content is between position and limit. They are heap memory, which is freed with the
+ * connection. Direct memory is not used: anyone can open many connections, and freeing their direct memory would cause long pauses.
  *
  * <p>Threading: one thread.
  */
@@ -158,7 +157,7 @@ final class TlsStream {
                 if (!mayHaveMore || fill() <= 0) {
                     break;
                 }
-                // A socket that did not fill the buffer is empty.
+                // If a read did not fill the buffer, the socket has no more bytes.
                 mayHaveMore = in.limit() == in.capacity();
             }
         }
@@ -302,7 +301,10 @@ final class TlsStream {
         return !hasEnded && engine.getHandshakeStatus() == HandshakeStatus.NEED_TASK;
     }
 
-    /** Does the slow steps of the handshake. Another thread may call this, but no other method at the same time, except {@link #flush}. */
+    /**
+     * Does the slow steps of the handshake. Another thread may call this method. Meanwhile, no other method except {@link #flush} may be
+     * called.
+     */
     void runTasks() {
         Runnable task = engine.getDelegatedTask();
         while (task != null) {

@@ -1,9 +1,9 @@
 /**
  * TLS 1.3 for the connections of members and clients.
  *
- * <p>Members and clients open sockets through a {@link java.nio.channels.spi.SelectorProvider}. With TLS, they get {@link
- * io.balsa.tls.TlsSockets} instead of the provider of the JDK. Its channels encrypt, and otherwise behave like those of the JDK. Without
- * TLS, this package is not involved.
+ * <p>Members and clients open sockets through a {@link java.nio.channels.spi.SelectorProvider}. With TLS, they get
+ * {@link io.balsa.tls.TlsSockets} instead of the provider of the JDK. Its channels encrypt, and otherwise behave like the JDK's channels.
+ * Without TLS, this package is not involved.
  *
  * <pre>
  *   TcpTransport, ClientGateway, clients
@@ -16,8 +16,8 @@
  *   TlsKey, TlsSelector                   ->  key and selector of the JDK
  * </pre>
  *
- * <p>Both sides need a certificate from one of the same authorities. The certificate of a node names its cluster and its id, see {@link
- * io.balsa.tls.NodeCertificate}.
+ * <p>Each side needs a certificate from an authority that the other side trusts. The certificate of a node names its cluster and its id,
+ * see {@link io.balsa.tls.NodeCertificate}.
  */
 @NullMarked
 package io.balsa.tls;

@@ -9,11 +9,13 @@ package io.balsa.typed;
  *   <li>Equal objects give equal bytes, on every machine. Take care with the order of a {@link java.util.HashMap}: it depends on what the
  *       map held before.
  *   <li>Equal bytes give equal objects. A field that is missing must not be filled from a clock, a random source, or the time zone.
- *   <li>New builds must read the bytes of old builds, because these stay in the log and in snapshots. So do not rename or remove a field.
+ *   <li>New builds must be able to read the bytes that old builds wrote, because these bytes stay in the log and in snapshots. So do not
+ *       rename or remove a field.
  *   <li>Invalid bytes cause an exception. They must not be decoded as another object.
  * </ul>
  *
- * <p>Threading: several threads call at the same time. Ownership: the caller must not change an array that it has passed or received.
+ * <p>Threading: several threads may call a codec at the same time. Ownership: the caller must not change an array that it has passed or
+ * received.
  */
 public interface Codec<T> {
     /** Text, as UTF-8. */

@@ -40,7 +40,7 @@ final class SavedState implements StateSnapshot {
 
     /**
      * Copies the bytes. An {@code OutOfMemoryError} is not passed on, because the state is still intact. The error would stop the node,
-     * even as the cause of an exception. It would also stop all other nodes, because they save at the same index.
+     * even as the cause of an exception. It would also stop all other nodes, because they save a state of the same size.
      */
     private static byte[] copy(final Supplier<byte[]> save) {
         try {

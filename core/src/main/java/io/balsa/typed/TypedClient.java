@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
  * Sends the commands and queries of a {@link TypedStateMachine} as objects.
  *
  * <p>The methods throw the same exceptions as those of {@link BalsaClient}, and the futures fail with them. If the state machine rejects a
- * request, that is a {@link io.balsa.client.RequestRejectedException}.
+ * request, the exception is a {@link io.balsa.client.RequestRejectedException}.
  *
  * <p>Threading: any thread.
  */
@@ -38,7 +38,7 @@ public final class TypedClient<C, Q, R> implements AutoCloseable {
         return decode(client.query(codecs.queries().encode(query)));
     }
 
-    /** Sends a query, with a choice of how fresh the answer must be; see {@link BalsaClient#query(byte[], ReadMode)}. */
+    /** Sends a query, and lets the caller choose how fresh the answer must be; see {@link BalsaClient#query(byte[], ReadMode)}. */
     public R query(final Q query, final ReadMode mode) {
         return decode(client.query(codecs.queries().encode(query), mode));
     }

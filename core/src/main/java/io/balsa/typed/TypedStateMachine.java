@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>All nodes apply the same commands in the same order, and must reach the same state:
  *
  * <ul>
- *   <li>Use no random number, and no data from outside. Put them into the command. For the time, see
+ *   <li>Do not use random numbers or external data. Let the client put such values into the command. For the time, see
  *       {@link io.balsa.statemachine.TimedStateMachine}.
  *   <li>Do not depend on the order of a {@code HashMap} or {@code HashSet}. It can change with a restart. Use a {@code TreeMap}.
  *   <li>Check a command before you change anything. An exception does not undo changes.
@@ -37,7 +37,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param <R> results of commands and queries
  */
 public interface TypedStateMachine<C, Q, R> extends StateMachine {
-    /** Returns the codecs of the service, the same as its clients have. */
+    /** Returns the codecs of the service. Its clients must use the same codecs. */
     Codecs<C, Q, R> codecs();
 
     /**
@@ -61,9 +61,10 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
     byte[] save();
 
     /**
-     * Replaces the whole state by one that {@link #save} returned, on this node or another one.
+     * Replaces the whole state with a state that {@link #save} returned, on this node or another one.
      *
-     * <p>It may come from an earlier build. During a rolling upgrade it may also come from the next build, until the new command version is active.
+     * <p>The state may come from an earlier build. During a rolling upgrade it may also come from the next build, until the new command
+     * version is active.
      */
     void load(byte[] state);
 
@@ -83,7 +84,7 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
         respond(codecs.results().encode(result), response);
     }
 
-    /** {@inheritDoc} By default, it covers the result of {@link #save}. */
+    /** {@inheritDoc} By default, it is a hash of the result of {@link #save}. */
     @Override
     default long stateHash() {
         final byte[] state = save();

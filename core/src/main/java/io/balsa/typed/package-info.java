@@ -20,9 +20,9 @@
  *   | version, uint16 | as the codec encodes the command ...
  * </pre>
  *
- * <p>The version is the lowest {@link io.balsa.statemachine.StateMachine#commandVersion commandVersion} that can apply the command. Until it
- * is active, all nodes reject the command with the same text, whichever build of the service they run. They do not decode it, because an old
- * build of some codecs skips the new parts without an error. Queries and results consist of the codec's bytes alone.
+ * <p>The version is the lowest {@link io.balsa.statemachine.StateMachine#commandVersion commandVersion} that can apply the command. Until
+ * it is active, all nodes reject the command with the same text, whichever build of the service they run. They do not decode it, because
+ * with some codecs an old build would silently skip the new fields. Queries and results consist of the codec's bytes alone.
  */
 @NullMarked
 package io.balsa.typed;

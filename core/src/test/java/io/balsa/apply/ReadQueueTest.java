@@ -132,7 +132,7 @@ class ReadQueueTest {
     }
 
     /**
-     * The first query of the second round in the ring is after the padding. The third round must not overwrite it before its outcome is
+     * On the second pass through the ring, the first query is after the padding. The third pass must not overwrite it before its outcome is
      * known.
      */
     @Test

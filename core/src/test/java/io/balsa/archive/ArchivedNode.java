@@ -24,8 +24,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real log and a real archiver on simulated disks, with a manual clock. The test takes the part of consensus. The snapshots are on the disk of the
- * archive.
+ * A real log and a real archiver on simulated disks, with a manual clock. The test plays the role of the consensus core. The snapshots are
+ * on the disk of the archive.
  */
 final class ArchivedNode implements ArchiveSource, AutoCloseable {
     static final Path DIRECTORY = Path.of("/archive");
@@ -105,7 +105,7 @@ final class ArchivedNode implements ArchiveSource, AutoCloseable {
         archiver().doWork();
     }
 
-    /** Runs the archiver until it has done all that it can, whatever it has waited for. */
+    /** Runs the archiver until it has no more work, including work that waits for a timer. */
     void settle() {
         work(TimeUnit.NANOSECONDS.toMillis(Archiver.SNAPSHOT_RETRY_NS));
         work(TimeUnit.NANOSECONDS.toMillis(Archiver.SURVEY_NS));

@@ -219,7 +219,7 @@ class BalsaClientTest {
         assertThat(run(() -> repeatWhileFull(client, "b"))).isEqualTo("applied b");
     }
 
-    /** The error message advises to repeat the command. The node may have room before the client knows it. */
+    /** The error message tells the caller to repeat the command. The node may have room before the client knows it. */
     private static String repeatWhileFull(final BalsaClient client, final String command) {
         while (true) {
             try {

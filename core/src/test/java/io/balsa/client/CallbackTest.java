@@ -96,7 +96,7 @@ class CallbackTest {
         assertThat(cluster.applied).containsExactly("a", "b");
     }
 
-    /** The client's own thread frees the places in the queue, so it must never wait for one. */
+    /** The client's own thread makes room in the queue, so it must never wait for room. */
     @Test
     void shouldAcceptAllRequestsOfAHandlerWhenTheQueueIsFull() {
         final AtomicInteger refused = new AtomicInteger();

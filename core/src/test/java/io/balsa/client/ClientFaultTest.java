@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Under load, leaders crash, pause, lose commands or apply them without an answer, and sessions are evicted, all at random. In every case,
- * each command gets exactly one result and is applied at most once and in order. If the client is told that a command was applied, it was;
- * if it is told that it was not, it was not.
+ * each command gets exactly one result and is applied at most once and in order. Whatever the client is told about a command, applied or
+ * not applied, is true.
  */
 class ClientFaultTest {
     private static final int NODES = 3;

@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A client does not ask for more than the node keeps for it. */
+/** A client does not request more answers than the node can buffer for it. */
 class QueryWindowTest {
     private static final int ANSWER_BYTES = FakeNode.MAX_COMMAND_BYTES;
     private static final int WINDOW = 1024;

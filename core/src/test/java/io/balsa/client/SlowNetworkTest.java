@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A long command needs more time for the way to the leader than a leader may be silent. */
+/** Sending a long command to the leader takes longer than the client's silence timeout. */
 class SlowNetworkTest {
     private final FakeCluster cluster = new FakeCluster(1);
     private final Replies replies = new Replies();

@@ -301,8 +301,8 @@ class FollowerReadTest {
 
     /**
      * A node that forgot its votes may have voted for a candidate of a later term. While that candidate can still win, the node must not
-     * help this leader to commit. A voter that answers this leader is not such a candidate. Two nodes that both forgot do not wait for each
-     * other, because votes for either of them are forgotten, too.
+     * help this leader to commit. A voter that answers this leader is not such a candidate. Two nodes that have both forgotten their votes
+     * do not wait for each other, because votes for either of them are forgotten, too.
      */
     @Test
     void shouldWaitForAllOtherVotersWhenTheFollowerForgotItsVotes() {

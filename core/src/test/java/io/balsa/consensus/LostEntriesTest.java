@@ -190,7 +190,10 @@ class LostEntriesTest {
                 .isFalse();
     }
 
-    /** Its vote could elect a candidate without entries for which the leader counted this node before the loss was known (paper, 5.4.3). */
+    /**
+     * Before the loss was known, the leader counted this node for some entries. Its vote could elect a candidate without these entries
+     * (paper, 5.4.3).
+     */
     @Test
     void shouldNotVoteBeforeItHasAllEntriesCommittedWhenItsLeaderWasConfirmed() {
         final ScriptedRaft node = cutNode();
@@ -227,8 +230,8 @@ class LostEntriesTest {
     }
 
     /**
-     * While a node waits for the leader's answer, the leader treats it as silent, and does not ask it to confirm another node that forgot
-     * its vote. So no request may reach the leader after the answer that ends the silence.
+     * While a node waits for the leader's answer, the leader treats it as silent. The leader does not need its confirmation for another
+     * node that forgot its vote. So no request may reach the leader after the answer that ends the silence.
      */
     @Test
     void shouldAcceptOnlyTheAnswerToItsLastRequest() {

@@ -38,8 +38,8 @@ class MembershipChangeTest {
     }
 
     /**
-     * 4.1: only one change at a time. Otherwise, the majorities of the membership before the last change and after the next one might have
-     * no node in common.
+     * 4.1: only one change at a time. With two changes in progress, a majority before both and a majority after both might have no node in
+     * common.
      */
     @Test
     void shouldRejectAChangeWhileAnotherOneIsNotApplied() {

@@ -161,7 +161,7 @@ class ClientGatewayTest {
         assertThat(client.receivedText().length() - received).isLessThan(100);
     }
 
-    /** A client that waits for long takes the node for dead. It then connects again, and sends all its commands a second time. */
+    /** A client that waits too long assumes that the node is dead. It then connects again, and sends all its commands a second time. */
     @Test
     void shouldServeTheClientsInTurnWhenTheIngressRingIsFull() {
         final List<RawClient> clients =
@@ -256,7 +256,10 @@ class ClientGatewayTest {
         return received;
     }
 
-    /** Otherwise, a client that asks much at a time would have to connect again and again, and would send all other requests each time. */
+    /**
+     * Otherwise, a client that sends many requests at a time would have to connect again and again, and would send all other requests each
+     * time.
+     */
     @Test
     void shouldKeepAConnectionWhenManyLongRepliesComeAtOnce() throws IOException {
         final ManualClock clock = new ManualClock();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class LocalLinkTest {
     private int wakeups;
 
-    /** A client writes in parts if its send buffer is in the heap. The first part may fill the pipe without a rest. */
+    /** A client writes in parts if its send buffer is in the heap. The first part may fill the pipe exactly. */
     @Test
     void shouldWakeAWriterThatWaitsForRoomWhenItsLastPartFittedExactly() {
         final LocalLink client = LocalLink.create(0, 0, () -> wakeups++, () -> {});

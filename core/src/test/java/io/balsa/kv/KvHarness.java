@@ -157,7 +157,7 @@ public final class KvHarness implements AutoCloseable {
         return bytes;
     }
 
-    /** Puts a version of commands in force, which is 0 at first. */
+    /** Activates a command version. The initial version is 0. */
     void raiseVersion(final int version) {
         command.version = version;
     }

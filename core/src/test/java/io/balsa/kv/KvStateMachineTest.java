@@ -61,7 +61,7 @@ class KvStateMachineTest {
         assertThat(kv.machine.size()).isZero();
     }
 
-    /** As the first release does, which has no such operations: it may apply the same commands. */
+    /** The first release has no such operations, and may apply the same commands. So the answers must be the same as in that release. */
     @Test
     void shouldRejectNewOperationsWhileTheFirstVersionIsActive() {
         kv.put("a", "one");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * <p>The log begins with segment 2 and ends with segment 4; segment 5 is a spare.
  */
 class LogDamageTest {
-    /** All zeroes after the entries are equivalent, so not every one of them is tried. */
+    /** All zeroes after the entries are equivalent, so only some of them are tried. */
     private static final int STRIDE_IN_ZEROES = 127;
 
     /** Every byte of the headers and the manifest is tried. Of the entries, every third byte is tried, or every byte in the long run. */

@@ -17,7 +17,7 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that cannot open more files continues with the ones it has. */
+/** A process that cannot open more files continues with the files that are already open. */
 class LogFileLimitTest {
     private static final int PAYLOAD_BYTES = 1000;
 
@@ -44,7 +44,7 @@ class LogFileLimitTest {
         try (DataDirectory directory = DataDirectory.open(new FileDisk(), root, 7, 1, 1, CONFIG);
                 SegmentedLog log = directory.openLog()) {
             appendUntil(log, 100);
-            // Java opens a file to load a class, so use all of them before.
+            // Java opens a file to load a class, so load all needed classes first.
             cutLastSegment(log);
             appendUntil(log, 100);
             finishSpare(log);

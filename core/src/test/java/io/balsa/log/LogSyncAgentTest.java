@@ -395,7 +395,8 @@ class LogSyncAgentTest {
                 // Sometimes the agent is already asleep; most of the time it is about to fall asleep.
                 agent.request(sequence);
                 agent.wake();
-                // One more request than completed is active, so the next sync may overtake the previous one.
+                // The next request is made before the previous one completes, so the next sync may overtake the
+                // previous one.
                 while (agent.completedSequence() < sequence - 1) {
                     completions.acquire();
                 }

@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The state machine throws when it is asked for a snapshot. All nodes ask at the same index, and again after each restart. */
+/** The state machine throws when it is asked for a snapshot. Every node asks for a snapshot, and asks again after each restart. */
 class FailedSnapshotTest {
     @Test
     void shouldContinueWithoutTheSnapshot(@TempDir final Path directory) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FullLogTest {
     private static final int SEGMENT_BYTES = 256 << 10;
     private static final int CYCLES_PER_TICK = 50;
-    /** The node tries three times to shorten its log within so many ticks. */
+    /** The node tries three times to shorten its log within this number of ticks. */
     private static final int MOST_ATTEMPTS = 15_000;
 
     @TempDir
@@ -38,7 +38,7 @@ class FullLogTest {
         }
     }
 
-    /** The node gives up older snapshots before the new one is complete. It must do so again, and not wait for its next attempt. */
+    /** The node deletes older snapshots before the new one is complete. It must do so again, and not wait for its next attempt. */
     @Test
     void shouldAcceptWritesSoonAfterASlowSnapshot() {
         final int slowTicks = 1_000;

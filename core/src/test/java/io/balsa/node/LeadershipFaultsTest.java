@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whatever happens to nodes and network, no listener is told that its node leads while another one believes the same of its own. A process that
- * stands still is excused until it goes on.
+ * Whatever happens to nodes and network, two listeners never believe at the same time that their nodes lead. A paused process is exempt
+ * until it resumes.
  */
 class LeadershipFaultsTest {
     private static final int FAULTS = 150;
@@ -67,7 +67,7 @@ class LeadershipFaultsTest {
         private void pause(final int nodeId, final boolean isPaused) {
             cluster.pause(nodeId, isPaused);
             if (!isPaused) {
-                // It learns that it was gone before anything else happens.
+                // After a pause, the node learns that it has lost the leadership before anything else happens.
                 cluster.node(nodeId).doWork();
             }
             paused[nodeId] = isPaused;

@@ -110,7 +110,7 @@ class NodeBeginningTest {
         }
     }
 
-    /** The remaining node is the only member by then, and is leader. The other nodes take it for a member of their cluster. */
+    /** The remaining node is the only member by then, and is leader. The other nodes assume that it is a member of their cluster. */
     @Test
     void shouldLeaveTheSurvivorAloneWhenRemovedMembersComeBackEmpty() {
         try (LocalCluster cluster = cluster()) {
@@ -216,7 +216,10 @@ class NodeBeginningTest {
         }
     }
 
-    /** Node 3 is new, and stops before the snapshot has arrived. Node 2 loses its disk. The new log must not pass as that of node 1. */
+    /**
+     * Node 3 is new, and stops before the snapshot has arrived. Node 2 loses its disk. The new log must not be mistaken for the log of node
+     * 1.
+     */
     @Test
     void shouldBeginAnotherLogWhenANodeHasOnlyAwaitedASnapshotOfTheOldOne() {
         try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.INVOKER, config -> settings(config)

@@ -42,7 +42,7 @@ class NodeOldCopyTest {
     @RegisterExtension
     private final CapturedLog events = new CapturedLog("io.balsa.node");
 
-    /** Such a copy looks like a backup but is none. */
+    /** Such a copy looks like a backup, but is not a backup. */
     @Test
     void shouldWarnAboutACopyMadeWithHardLinks() throws IOException {
         try (LocalCluster cluster = cluster()) {

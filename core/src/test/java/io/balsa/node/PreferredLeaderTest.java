@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The preferred node gets the leadership whenever it can have it, but not again and again if it cannot keep it. */
+/** The preferred node gets the leadership whenever possible. If it cannot keep the leadership, it does not get it again and again. */
 class PreferredLeaderTest {
     private static final int PREFERRED_ID = 2;
 

@@ -117,7 +117,7 @@ class RaftNodeTest {
         final NodeConfig owner;
         try (LocalCluster cluster = new LocalCluster(directory, 1, ThreadingMode.SHARED)) {
             owner = cluster.config(1);
-            // A directory without any entry could have another node.
+            // Another node could use a directory that has no entries.
             BalsaClient.connect(cluster.clientAddresses()).close();
         }
         final NodeConfig other = SmallNode.config()

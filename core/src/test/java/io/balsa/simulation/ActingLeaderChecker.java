@@ -5,7 +5,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * At most one node is told that it is leader, and each later one has a higher term. A node that stood still is excused until its next duty
+ * At most one node is told that it is leader, and each later one has a higher term. A node that was paused is exempt until its next duty
  * cycle.
  *
  * <p>Threading: one thread.

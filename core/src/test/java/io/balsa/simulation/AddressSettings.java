@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
 /**
  * The settings {@code members} and {@code advertise} of each node, in a run whose nodes join and move without new settings for the others.
  *
- * <p>The operator keeps one entry correct on all nodes: that of the anchor, which is a first member. All other entries become outdated.
+ * <p>The operator keeps one entry correct on all nodes: the entry of the anchor. The anchor is one of the first members. All other entries
+ * become outdated.
  *
  * <p>Threading: one thread.
  */

@@ -241,7 +241,7 @@ final class BeyondRun {
         private long origin;
         private long seenIndex;
         private long ledTerm;
-        /** Whether the process stands still until the next {@link #start}. */
+        /** Whether the process is paused until the next {@link #start}. */
         private boolean isPaused;
 
         private @Nullable SteppedNode node;

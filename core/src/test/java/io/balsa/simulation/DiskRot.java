@@ -10,7 +10,9 @@ final class DiskRot {
     private static final String LOCK = "LOCK";
     /** Directory for files that a repair moved aside, which the node no longer reads. */
     private static final String REMOVED = "damaged-";
-    /** Only the node itself knows the content of these files. So if one is replaced with an older version, no node can detect it. */
+    /**
+     * Only the node itself knows the content of these files. So if such a file is replaced with an older version, no node can detect it.
+     */
     private static final List<String> PROMISES = List.of("catch-up", "membership", "hard-state");
 
     private DiskRot() {}

@@ -31,7 +31,10 @@ final class FullDisksChecker {
     private static final long STUCK_NS = 3_000_000_000L;
     /** Time after which every client has given up a request. */
     private static final long REQUEST_NS = 10_000_000_000L;
-    /** Time limit for everything that must happen. It is shorter than {@link #REQUEST_NS}: a request that is given up was not answered. */
+    /**
+     * Time limit for everything that must happen. It is shorter than {@link #REQUEST_NS}: a request that times out does not count as
+     * answered.
+     */
     private static final long BOUND_NS = 6_000_000_000L;
     /** Time in which the clients send new requests. */
     private static final long ASKING_NS = 300_000_000L;

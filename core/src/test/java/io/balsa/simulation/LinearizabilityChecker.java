@@ -13,9 +13,9 @@ import org.agrona.collections.Long2LongHashMap;
 /**
  * Every operation must appear to happen at one moment between its call and its answer.
  *
- * <p>Each register is checked separately, which is sufficient (locality). The search is that of Wing and Gong, with the memory of Lowe. The
- * next operation in the order must have been called before the first answer that is not explained yet. A combination of explained
- * operations and register value is tried only once.
+ * <p>Each register is checked separately, which is sufficient (locality). The search is the algorithm of Wing and Gong, with Lowe's
+ * memoization. The next operation in the order must have been called before the first answer that is not explained yet. A combination of
+ * explained operations and register value is tried only once.
  *
  * <p>An operation without an answer may be left out. If its value was read, it must have happened before that answer. If not, it can only
  * explain why a swap failed: it replaced the value that the swap expected. Such operations are not put in an order, because each of them would

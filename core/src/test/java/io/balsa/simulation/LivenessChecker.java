@@ -87,7 +87,7 @@ final class LivenessChecker {
         while (client == null || !client.isAnswered()) {
             final SimMachine leader = cluster.leader();
             if (leader != null && (client == null || client.hasEnded())) {
-                // Guests may still have taken all places.
+                // Guests may still use all connections.
                 client = new ForeignClient(
                         cluster.scheduler(),
                         cluster.clientNetwork(),

@@ -33,13 +33,13 @@ final class LogRun {
     private static final Path ROOT = SimSettings.directoryOf(1);
     private static final Path LOG = ROOT.resolve(Damage.LOG_DIRECTORY);
     private static final Path MARKER = LOG.resolve("marker");
-    /** Fraction of damages that affect the manifest, which is only one file among many segments. */
+    /** Fraction of the damage events that affect the manifest, which is only one file among many segments. */
     private static final double MARKER_SHARE = 0.2;
 
     private static final int SIZES = 4;
     private static final int MOST_ROOM = 40_000;
     private static final int MOST_OPERATIONS = 30;
-    /** A log always has room for so many first entries of terms, which a node appends without asking. */
+    /** A log always has room for this many term-start entries. A node appends such entries without checking for room. */
     private static final int ELECTIONS = 128;
 
     private final SimRandom random;

@@ -91,7 +91,7 @@ final class MachineDamage {
         forget(0, new SimDisk(), Effect.STARTED_WIPED);
     }
 
-    /** A damaged disk is excused, because its node may have synced the record in vain. */
+    /** A damaged disk is exempt, because the record may be lost although its node synced it. */
     private boolean mayRememberAfterPowerCut(final SimMachine peer) {
         return peer != machine
                 && (!peer.damage().isSound() || peer.directory().afterPowerCut().remembers(machine.nodeId(), 0));

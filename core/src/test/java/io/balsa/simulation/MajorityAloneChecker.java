@@ -87,7 +87,7 @@ final class MajorityAloneChecker {
         leftOut = 0;
     }
 
-    /** Tells the leader of the other nodes to transfer its leadership to a disconnected node. It must not wait for that for long. */
+    /** Tells the leader of the other nodes to transfer its leadership to a disconnected node. The leader must give up the transfer soon. */
     private boolean handOver() {
         final SimMachine leader = leaderOfOthers();
         if (leader == null) {
@@ -101,8 +101,8 @@ final class MajorityAloneChecker {
     }
 
     /**
-     * The minority receives messages from all nodes except the leader. There are no writes, so its logs are up to date. It is not elected
-     * only because the other nodes hear the leader.
+     * The minority receives messages from all nodes except the leader. There are no writes, so its logs are up to date. The only reason
+     * that it is not elected is that the other nodes hear the leader.
      */
     private void keepFromTheLeader(final int count, final int nodeCount) {
         cluster.clients().forEach(client -> client.rest(true));

@@ -23,7 +23,7 @@ final class NodeLinks implements AutoCloseable {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final List<Member> members;
-    /** For each node and each node that it connects to, a socket that replaces the peer port of the latter. */
+    /** For each node and each node that it connects to, a socket that stands in for the target's peer port. */
     private final List<ServerSocket> listeners = new ArrayList<>();
 
     private final Collection<Socket> sockets = new ConcurrentLinkedQueue<>();
@@ -127,7 +127,7 @@ final class NodeLinks implements AutoCloseable {
         try {
             socket.close();
         } catch (final IOException e) {
-            // It is of no use any more.
+            // The socket is no longer needed.
         }
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Without faults, some events must not happen: an election, a connection that a node closes or has to reopen, or a command with an unknown
- * result. These events do no harm by themselves, but larger problems start in this way.
+ * result. These events do no harm by themselves, but they are often the start of larger problems.
  *
  * <p>Threading: one thread.
  */

@@ -126,7 +126,7 @@ final class QuorumChecker {
     private static boolean isQuorum(final Membership membership, final long nodes) {
         int incoming = 0;
         int outgoing = 0;
-        // Each node that agrees cancels one that does not; with a majority, the rest is positive.
+        // Each node that agrees adds 1, and each other node subtracts 1. A positive sum means a majority.
         for (int slot = 0; slot < membership.memberCount(); slot++) {
             final int change = (nodes >> membership.memberAt(slot) & 1) == 1 ? 1 : -1;
             incoming += membership.incoming(slot) ? change : 0;

@@ -37,7 +37,7 @@ record SimLoad(
     private static final int USUAL_BYTES = 1 << 10;
     private static final int HEAVY_BYTES = 2 << 10;
     private static final int LONG_PADDING_BYTES = 450;
-    /** The size of the smallest segment, which has no room for it with its headers. */
+    /** A command as long as the smallest segment. With its headers, it does not fit into that segment. */
     private static final int LARGE_BYTES = 64 << 10;
     /** Fraction of the runs without heavy load. */
     private static final double LARGE = 0.1;

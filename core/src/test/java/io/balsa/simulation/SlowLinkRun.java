@@ -39,7 +39,7 @@ final class SlowLinkRun implements ReplyHandler {
     private static final int FIRST_COMMANDS = 50;
     /** Fraction of the runs with round trips of more than half a second. */
     private static final double FAR = 0.25;
-    /** A step may take this many times as long as its bytes need. */
+    /** A step may take this many times as long as the transfer of its bytes. */
     private static final double WASTE = 1.3;
     /** Time to connect, to find the leader, and to compare logs, in seconds and in round trips. */
     private static final int SLACK_SECONDS = 2;

@@ -183,7 +183,7 @@ final class SyncThread {
         return work;
     }
 
-    /** The sync thread syncs a file. Only those syncs take time during which the node needs no lock, except to cut its log. */
+    /** The sync thread syncs a file. A sync takes simulated time only if the node needs no lock meanwhile, except to cut its log. */
     private void passTime(final Path file) {
         final SteppedNode node = Objects.requireNonNull(process.node());
         final boolean isLog = file.toString().endsWith(SEGMENT);

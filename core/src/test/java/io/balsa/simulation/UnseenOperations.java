@@ -6,8 +6,8 @@ import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongHashSet;
 
 /**
- * The operations on a register that were never answered and whose value was never read. They may have happened or not. No answer shows which
- * of them happened, or in which order: it only shows that one of them had replaced an expected value.
+ * The operations on a register that were never answered and whose value was never read. They may have happened or not. No answer shows
+ * which of them happened, or in which order: an answer can only show that one of them has replaced an expected value.
  *
  * <p>A write can do this for any value, but only once. A swap can do it only for the value that it expects. A value never returns after it was
  * replaced, so swaps need not be counted.

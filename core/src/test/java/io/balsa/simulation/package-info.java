@@ -65,11 +65,12 @@
  *   <li>In plan {@code listeners}, the nodes have leadership listeners and use leases. All have the same election timeout.
  *   <li>In plan {@code join}, only some of the nodes form the first cluster, and the others are added. Some first members lose their disk, and
  *       start before the others.
- *   <li>In plan {@code move}, nodes join and move without new settings for the others: also with an empty disk, all at once, and while others
- *       are down. All its runs use the real transport. Plan {@code any} takes no parts of it.
+ *   <li>In plan {@code move}, nodes join and move without new settings for the others: also with an empty disk, all at once, and while
+ *       others are down. All its runs use the real transport. Plan {@code any} does not include it.
  *   <li>Plan {@code upgrade} mixes two releases. All nodes start with the first version of the peer protocol, restart one after another
  *       with the newest one, and some return to the first. If the state machines use timers and events, these begin with the upgrade.
- *   <li>In plan {@code witness}, almost half of the nodes are witnesses, and only these may lose their disks. Plan {@code any} takes no parts of it.
+ *   <li>In plan {@code witness}, almost half of the nodes are witnesses, and only these may lose their disks. Plan {@code any} does not
+ *       include it.
  *   <li>In plan {@code beyond}, majorities lose their disks, and the clients continue with the next cluster.
  *   <li>In plan {@code slow}, the links have 1 to 10 Mbit/s, commands are long, and snapshots have megabytes. Some runs have long distances, or
  *       a small disk. {@link io.balsa.simulation.SlowLinkRun} checks that the leader stays, and that little is sent twice.
@@ -85,9 +86,9 @@
  *
  * <h2>Failures</h2>
  *
- * <p>Faults are drawn first, and each purpose has its own {@link io.balsa.simulation.SimRandom}. So faults can be removed without a change
- * of the others, and {@link io.balsa.simulation.Shrinker} finds the few that matter. {@link io.balsa.simulation.MutantHunt} plants bugs
- * that the simulator must find. Their patches are in {@code src/test/mutations/nodes}, next to the table of the runs that find them.
+ * <p>Faults are drawn first, and each purpose has its own {@link io.balsa.simulation.SimRandom}. So removing a fault does not change the
+ * other faults, and {@link io.balsa.simulation.Shrinker} finds the few that matter. {@link io.balsa.simulation.MutantHunt} plants bugs that
+ * the simulator must find. Their patches are in {@code src/test/mutations/nodes}, next to the table of the runs that find them.
  *
  * <p>{@link io.balsa.simulation.RunTrace} gets all events of a run. {@link io.balsa.simulation.SpaceTimePage} shows them as a page, and
  * {@link io.balsa.simulation.ShowCases} uses it to explain Raft. {@link io.balsa.simulation.TlaTrace} writes them for a specification.
@@ -97,26 +98,27 @@
  * <ul>
  *   <li>A transport that loses a message also loses the connection, sooner or later. The simulated network keeps this promise. Without it,
  *       a follower could wait forever after the offer of a snapshot was lost.
- *   <li>Leases are tested only with leadership listeners, because nodes do not use them for reads. Two cases are very unlikely: the core
- *       gets the result of a sync after the log was cut and written again, which only matters if the node crashes during the next sync; and
- *       a node that lost its disk first hears a former leader. {@code io.balsa.consensus.explorer} covers all three, and finds the bugs
- *       planted there in each build ({@code lease-kept-on-transfer}, {@code ack-by-index}, {@code former-leader-obeyed}).
+ *   <li>Three cases are very unlikely: a leader uses its lease after it asked another node to take over; the core gets the result of a sync
+ *       after the log was cut and written again, which only matters if the node crashes during the next sync; and a node that lost its disk
+ *       first hears a former leader. {@code io.balsa.consensus.explorer} covers all three, and finds the bugs planted there in each build
+ *       ({@code lease-kept-on-transfer}, {@code ack-by-index}, {@code former-leader-obeyed}).
  *   <li>The simulated disk reads a file completely or not at all. {@code FileDiskTest} tests incomplete reads.
  *   <li>The time of day drifts, but is never set. Nodes use it for the clock of the cluster, and {@code SlewedClockTest} sets it there. They
  *       also use it for the number of a connection in {@code TcpTransport}, which is not simulated. {@code WallClockTest} tests this.
  *   <li>A node never returns with its old id and less data unless all other nodes remember that it had more. They learn its last index once
  *       per election timeout, so a younger copy of its disk may look current ({@link io.balsa.simulation.FaultKind#OLD_COPY}). Such a node
  *       must be replaced, as in plan {@code loss}.
- *   <li>No bit flips in the last entries shortly before a power cut: {@link io.balsa.log} explains why this looks like a torn write.
+ *   <li>The simulator flips no bits in the last entries shortly before a power cut: {@link io.balsa.log} explains why this looks like a
+ *       torn write.
  *   <li>No node gets back an old vote or an old mark while the rest of its disk is new, because no other node knows these.
  * </ul>
  *
- * <p>One bug is not planted, because it does no harm: to accept a membership change before the first commit of the term. In systems where a
+ * <p>One bug is not planted, because it does no harm: accepting a membership change before the first commit of the term. In systems where a
  * change takes effect when it is appended, two leaders could commit changes of the same membership through majorities without a common
- * node. In Balsa, a change takes effect when it is applied, and a leader accepts none while its log has an unapplied one. So its change
- * starts from the last committed membership, because of leader completeness, and needs a majority of it. A rival that committed another
- * change from there also needed such a majority. At least one node is in both; it has moved to the rival's term and rejects the older
- * leader. The rule remains, because it costs nothing and does not depend on this argument.
+ * node. In Balsa, a change takes effect when it is applied, and a leader accepts none while its log has an unapplied one. Because of leader
+ * completeness, its change starts from the last committed membership. The change needs a majority of that membership. A rival that
+ * committed another change from there also needed such a majority. At least one node is in both; it has moved to the rival's term and
+ * rejects the older leader. The rule remains, because it costs nothing and does not depend on this argument.
  */
 @NullMarked
 package io.balsa.simulation;

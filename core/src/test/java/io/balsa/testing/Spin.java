@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 public final class Spin {
     private static final int STEPS_PER_PAUSE = 64;
     private static final long SHORTEST_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
-    /** Least time for these steps and a pause. */
+    /** Minimum time for these steps and a pause. */
     private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private Spin() {}

@@ -4,7 +4,7 @@ import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.CommittedCommand;
 import java.util.Locale;
 
-/** A text that grows. Its newer build can also write in capitals, and asks for that with a "!" at the end of the command. */
+/** A text that grows. Its newer build can also write in capitals, if the command ends with "!". */
 final class Notebook implements TypedStateMachine<String, String, String> {
     static final Codecs<String, String, String> FIRST = new Codecs<>(Codec.STRING, Codec.STRING, Codec.STRING);
     static final Codecs<String, String, String> SECOND = FIRST.needing(line -> line.endsWith("!") ? 1 : 0);

@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Hands requests to a state machine as a node does: in the middle of a buffer. */
+/** Passes requests to a state machine. As on a node, a request is in the middle of a buffer. */
 final class Replica {
     private static final int OFFSET = 5;
 

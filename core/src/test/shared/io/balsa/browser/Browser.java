@@ -52,7 +52,7 @@ public final class Browser implements AutoCloseable {
     }
 
     /**
-     * Opens a page, and returns when its scripts have drawn.
+     * Opens a page, and returns when its scripts have finished drawing.
      *
      * @param scratch a folder for temporary files
      */
@@ -147,7 +147,7 @@ public final class Browser implements AutoCloseable {
         return answer.get("result").path("value");
     }
 
-    /** Shows the page as a reader sees it who prefers {@code light} or {@code dark} colours. */
+    /** Shows the page with the preferred colour scheme {@code light} or {@code dark}. */
     public void prefer(final String scheme) throws IOException {
         call(
                 "Emulation.setEmulatedMedia",

@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What holds of every page that people look at: its scripts run, it fits the window, all of it can be read in light and in dark colours,
- * and no figure or heading is cut when it is printed.
+ * Checks the rules for every HTML page. Its scripts run, and it fits the window. All of it is readable in light and in dark colours. No
+ * figure or heading is split when the page is printed.
  */
 public final class PageCheck {
-    /** What reaches out of the window, or has to be scrolled sideways. */
+    /** Finds elements that extend beyond the window, or that need horizontal scrolling. */
     private static final String TOO_WIDE = """
             [...document.querySelectorAll("html, body *")]
                 .filter(element => element.scrollWidth > element.clientWidth + 1 && element.clientWidth > 0
@@ -23,8 +23,8 @@ public final class PageCheck {
             """;
 
     /**
-     * Texts, and charts on a canvas, that do not stand out from what is behind them by a contrast of 3 to 1, which is the least for large
-     * text in the Web Content Accessibility Guidelines 2.1, section 1.4.3. Of a chart a hundred points must.
+     * Finds texts and canvas charts whose contrast with the background is below 3 to 1. This is the minimum for large text in the Web
+     * Content Accessibility Guidelines 2.1, section 1.4.3. In a chart, a hundred pixels must have this contrast.
      */
     private static final String UNREADABLE = """
             (() => {
@@ -58,7 +58,7 @@ public final class PageCheck {
             })()
             """;
 
-    /** A link is a rectangle on its page in a PDF, and two when it is cut: covers each figure, and each heading, with one. */
+    /** Covers each figure and each heading with a link. In a PDF, a link is one rectangle, or two if a page break splits it. */
     private static final String MARK_FIGURES = """
             [...document.querySelectorAll("figure, h2, h3")].filter(figure => figure.getClientRects().length > 0).map((figure, i) => {
               figure.style.position = "relative";
@@ -69,7 +69,7 @@ public final class PageCheck {
             })
             """;
 
-    /** A link as long as an inch, which is shorter on paper when the page was shrunk for something that is too wide. */
+    /** A link that is one inch long. It is shorter on paper if the page was shrunk to fit an element that is too wide. */
     private static final String MARK_INCH = """
             (() => {
               const mark = document.createElement("a");

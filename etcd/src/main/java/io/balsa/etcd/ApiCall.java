@@ -22,7 +22,7 @@ interface ApiCall<A> {
     default void markReadOnly() {}
 
     /**
-     * Declares that a unary call may wait for an unlimited time, and does not keep its request in memory meanwhile. It then ends at the
+     * Declares that a unary call may wait for an unlimited time, and does not keep its request in memory meanwhile. Such a call ends at the
      * deadline of its client. Only the handler may call this, before it returns.
      */
     default void expectLongWait() {}
@@ -30,7 +30,10 @@ interface ApiCall<A> {
     /** Sends an answer. Ignored after the end of the call. */
     void send(A answer);
 
-    /** Ends the call. {@link Status#OK} needs an earlier answer if the method has exactly one. Ignored after the end of the call. */
+    /**
+     * Ends the call. If the method has exactly one answer, send that answer before ending with {@link Status#OK}. Ignored after the end of
+     * the call.
+     */
     void end(Status status);
 
     /** Returns whether the client has ended the call. */

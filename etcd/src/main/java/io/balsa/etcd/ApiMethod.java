@@ -77,7 +77,7 @@ record ApiMethod<Q extends Record, A extends Record>(
         return new ApiMethod<>(name, kind, List.of(paths.get(0), path), requestType, answerType, handler);
     }
 
-    /** Calls the handler after the last request, as an answer before that would make the client reset the stream. */
+    /** Calls the handler only after the last request. An earlier answer would make the client reset the stream. */
     private static final class UnaryListener<Q, A> implements ApiCall.Listener<Q> {
         private final ApiCall<A> call;
         private final BiFunction<ApiCall<A>, Q, CompletionStage<A>> handler;

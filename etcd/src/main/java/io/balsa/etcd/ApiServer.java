@@ -55,7 +55,7 @@ final class ApiServer implements AutoCloseable {
      * Opens the port.
      *
      * @param address port 0 for any free port
-     * @param pages further pages by their paths, for HTTP/1.1
+     * @param pages additional pages by their paths, for HTTP/1.1
      * @throws IOException if the port cannot be opened
      */
     ApiServer(

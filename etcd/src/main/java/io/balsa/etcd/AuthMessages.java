@@ -19,7 +19,7 @@ final class AuthMessages {
 
     record UserAddOptions(boolean noPassword) {}
 
-    /** A request without content: to enable or disable authentication, to get its status, and to list users or roles. */
+    /** A request without fields. It is used to enable or disable authentication, to get its status, and to list users or roles. */
     record AuthRequest() {}
 
     /** An answer that says only that the request was executed. */

@@ -44,7 +44,7 @@ final class AuthService {
     private final Headers headers;
     private final Executor executor;
 
-    /** @param executor runs the requests: they block, and checking a password takes long */
+    /** @param executor runs the requests: they block, and checking a password is slow */
     AuthService(final StoreAccess access, final KvStateMachine store, final Headers headers, final Executor executor) {
         this.access = access;
         this.store = store;

@@ -201,7 +201,7 @@ final class ClusterService {
                 .thenAccept(members -> {});
     }
 
-    /** Makes a change if the user may do everything. Only such users can read the rights. */
+    /** Makes a change if the user has the role root. The check reads the rights, which only such users can do. */
     private <T> CompletableFuture<T> administer(final @Nullable String token, final Function<ClientConfig, T> change) {
         return CompletableFuture.supplyAsync(
                 () -> {

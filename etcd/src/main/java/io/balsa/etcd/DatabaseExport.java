@@ -27,7 +27,8 @@ import java.util.Set;
 /**
  * Writes the records of the store at one revision to a file that etcd can restore. The history before this revision is not part of it.
  *
- * <p>etcd stores its records in the order of their revisions. So they are first written in the order of their keys, and then copied.
+ * <p>etcd stores its records in the order of their revisions. This store returns them in key order. So they are first written to a
+ * temporary file, and then copied in the order of their revisions.
  *
  * <p>Threading: one thread; the methods block.
  */
@@ -151,7 +152,7 @@ final class DatabaseExport {
         bucket.finish();
     }
 
-    /** Returns a revision as etcd uses it for keys in its database. */
+    /** Encodes a revision in the format that etcd uses for the keys in its database. */
     private static byte[] revision(final long revision, final long position) {
         return ByteBuffer.allocate(REVISION_LENGTH)
                 .putLong(revision)

@@ -5,7 +5,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.CompletionException;
 
-/** The errors of etcd's API that clients react to. They recognize an error by its code and its text. */
+/** The errors of etcd's API that clients handle specially. Clients recognize an error by its code and its text. */
 enum EtcdError {
     EMPTY_KEY(Status.Code.INVALID_ARGUMENT, "key is not provided"),
     KEY_NOT_FOUND(Status.Code.INVALID_ARGUMENT, "key not found"),

@@ -49,7 +49,7 @@ record EtcdSettings(
     /**
      * Reads the settings.
      *
-     * @throws IllegalArgumentException if a key is unknown, missing or out of range; names the key
+     * @throws IllegalArgumentException if a key is unknown, missing or out of range; the message names the key
      */
     static EtcdSettings of(final Properties properties, final NodeConfig node) {
         final TreeSet<String> unknown = new TreeSet<>(properties.stringPropertyNames());

@@ -58,8 +58,8 @@ final class Locks {
      * Acquires a lock. If the result is cancelled, the client stops waiting, or releases the lock.
      *
      * @param name name of the lock
-     * @param leaseId lease of the client; if it already waits with this lease, it continues. If it already holds the lock, it keeps it, even
-     *     if this call fails. 0 for a new lease
+     * @param leaseId lease of the client, or 0 for a new lease. A client that already waits with this lease keeps its place. A client that
+     *     already holds the lock keeps the lock, even if this call fails
      * @param value value of its key
      */
     CompletableFuture<ClientKey> acquire(final byte[] name, final long leaseId, final byte[] value) {
@@ -116,8 +116,8 @@ final class Locks {
     }
 
     /**
-     * Waits until a client holds the lock. If it gets an error or has cancelled, its key is deleted. Otherwise, a client would get the lock
-     * without expecting it.
+     * Waits until a client holds the lock. If the client gets an error or cancels the call, its key is deleted. Otherwise, a client would
+     * get the lock without expecting it.
      *
      * @param entered completes when the key has the value that the client wants
      */

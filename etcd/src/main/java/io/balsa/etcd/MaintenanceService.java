@@ -25,7 +25,7 @@ import java.util.concurrent.Executor;
 
 /** The service {@code etcdserverpb.Maintenance}: the state of this node, and requests of operators. */
 final class MaintenanceService {
-    /** Clients enable features by this version. It is the version of etcd whose API the gateway offers. */
+    /** Clients enable features depending on this version. It is the version of etcd whose API the gateway offers. */
     static final String VERSION = "3.5.21";
 
     private static final String NAME = "etcdserverpb.Maintenance/";

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a client about each new leader of an election, and each new value that a leader proclaims. If the client is slow, it gets only the
- * newest one.
+ * newest update.
  *
  * <p>Threading: any thread.
  */

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of users and roles that etcd offers, with its checks.
+ * The changes of users and roles that etcd offers, with the same checks as in etcd.
  *
  * <p>Threading: stateless. Errors: the methods throw the status for the client.
  */

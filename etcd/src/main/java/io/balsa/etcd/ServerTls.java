@@ -12,7 +12,10 @@ import java.util.Properties;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Encrypts the port of the gateway. The certificate must contain the name or address that clients use, as etcd's does. */
+/**
+ * Encrypts the port of the gateway. The certificate must contain the name or address that clients use, like the certificate of an etcd
+ * server.
+ */
 final class ServerTls {
     private static final String CERTIFICATE = EtcdSettings.PREFIX + "tls.certificate";
     private static final String KEY = EtcdSettings.PREFIX + "tls.key";
@@ -41,7 +44,7 @@ final class ServerTls {
                             ApplicationProtocolConfig.Protocol.ALPN,
                             ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
                             ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-                            // The first one that the client offers is used. Clients of gRPC offer only HTTP/2.
+                            // The first protocol that the client offers is used. Clients of gRPC offer only HTTP/2.
                             ApplicationProtocolNames.HTTP_1_1,
                             ApplicationProtocolNames.HTTP_2));
             if (properties.containsKey(AUTHORITIES)) {

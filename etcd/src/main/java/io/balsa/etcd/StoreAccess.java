@@ -35,7 +35,7 @@ interface StoreAccess {
     }
 
     /**
-     * Returns the access for the requests of a user. The store checks the rights.
+     * Returns an object that sends requests as a user. The store checks the rights.
      *
      * @param token token of the user, null if the client has none
      */
@@ -52,7 +52,7 @@ interface StoreAccess {
         return wrapping(this, bytes);
     }
 
-    /** Returns the access for queries of the gateway itself. They have all rights, but only on this node. */
+    /** Returns an object that sends the gateway's own queries. These have all rights, but only on this node. */
     default StoreAccess asGateway() {
         final StoreAccess outer = this;
         return new StoreAccess() {

@@ -9,8 +9,9 @@ import java.util.function.LongSupplier;
 /**
  * The newest revision that this node has reported to a client.
  *
- * <p>The leader answers a write, so a follower can pass the answer on before it has applied the write. A member of etcd applies it first.
- * So clients of etcd expect that a later serializable read shows their write. They also expect that a new watch does not report it.
+ * <p>The leader answers a write, so a follower can pass the answer on before it has applied the write. In etcd, a member applies the write
+ * before it answers. So clients of etcd expect that a later serializable read shows their write. They also expect that a new watch does not
+ * report that write.
  *
  * <p>Threading: any thread.
  */
@@ -38,7 +39,7 @@ final class ToldRevision {
         }
     }
 
-    /** Completes when this node has applied the revision, but at most one second after the revision was reported. */
+    /** Completes when this node has applied the revision, or at the latest one second after the revision was reported. */
     CompletableFuture<Void> applied() {
         final CompletableFuture<Void> done = new CompletableFuture<>();
         await(told.get(), toldNs + PATIENCE_NS, done);

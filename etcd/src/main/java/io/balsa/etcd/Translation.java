@@ -32,7 +32,10 @@ final class Translation {
 
     private Translation() {}
 
-    /** Returns the range of a key and the end of a range. An empty end means only the key itself, and a zero byte means all keys from the key on. */
+    /**
+     * Converts etcd's pair of key and range end to a range. An empty end means only the key itself, and a zero byte means all keys from the
+     * key on.
+     */
     static KvRange range(final byte[] key, final byte[] end) {
         TxnChecks.checkLength(key);
         TxnChecks.checkLength(end);

@@ -81,8 +81,8 @@ final class TxnChecks {
     }
 
     /**
-     * Returns the keys and ranges that a list of operations can change. No key may be written twice, or written and deleted, as the order
-     * would then matter. The branches of a nested transaction exclude each other, so they may write the same keys.
+     * Returns the keys and ranges that a list of operations can change. No key may be written twice, or written and deleted, because the
+     * order would then matter. The branches of a nested transaction exclude each other, so they may write the same keys.
      */
     private static Changes changes(final List<RequestOp> operations) {
         final Changes changes = new Changes(new TreeSet<>(Arrays::compareUnsigned), new ArrayList<>());

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One watch of a client. Translates the changes of its range.
  *
- * <p>Threading: the hub calls the methods of {@link KvWatcher}, the stream all others.
+ * <p>Threading: the hub calls the methods of {@link KvWatcher}, and the stream calls all other methods.
  */
 final class Watch implements KvWatcher {
     private final WatchStream stream;

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The service {@code etcdserverpb.Watch}. Each client has a stream, and each stream many watches.
+ * The service {@code etcdserverpb.Watch}. Each client has a stream, and each stream has many watches.
  *
- * <p>Threading: {@link #tick} is called by one thread, all other methods by any.
+ * <p>Threading: {@link #tick} is called by one thread, and all other methods by any thread.
  */
 final class WatchService {
     /** A stream ends if the node knows no leader for this number of seconds, so that the client tries another node. */

@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
 /**
  * The watches of one client.
  *
- * <p>Threading: any thread; requests come from the client's thread, and changes from the hub's.
+ * <p>Threading: any thread; requests come from the client's thread, and changes come from the hub's thread.
  */
 final class WatchStream implements ApiCall.Listener<WatchRequest> {
     /** Id in answers that do not refer to a single watch. */
@@ -168,7 +168,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
 
     /**
      * Answers a request for the progress, unless one watch is still behind an event that another watch has sent. After a reconnect, the
-     * client restarts all its watches at the revision of the answer, so it would get that event twice.
+     * client restarts all its watches at the revision in the answer. It would then get that event twice.
      */
     synchronized void answerProgress() {
         if (isProgressRequested) {

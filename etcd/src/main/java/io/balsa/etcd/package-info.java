@@ -1,13 +1,13 @@
 /**
- * A gateway that clients of etcd use like etcd. It runs in the process of a node.
+ * A gateway that lets clients of etcd use Balsa as if it were etcd. It runs in the process of a node.
  *
  * <pre>
  *   ApiServer        the port
  *     HttpDetector   sends each connection to gRPC or to HTTP/1.1
- *     GrpcCalls      methods over gRPC, which the package grpc speaks
+ *     GrpcCalls      methods over gRPC; the package grpc implements the protocol
  *     HttpCalls      methods as JSON, and the NodePages, such as /health
  *   ApiMethod        one method of etcd's API: names, types of its messages, handler
- *     ApiCall        one call, whichever way it came
+ *     ApiCall        one call, over gRPC or HTTP
  *   *Service         the methods of one service of etcd
  *   *Messages        their messages
  *   Translation      requests to the store

@@ -89,7 +89,7 @@ final class ApiClient implements AutoCloseable {
         return WatchGrpc.newStub(channel).withWaitForReady().watch(answers);
     }
 
-    /** Returns a message as text, with one field a line. */
+    /** Returns a message as text, with one field per line. */
     static String text(final Message message) {
         return TextFormat.printer().printToString(message);
     }

@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 
 /**
- * What clients have seen, and its checks. The events of the store give its state at each revision. The history is linearizable if each answer
- * fits the state at its revision, and if the revisions of the answers agree with the order of the calls in time.
+ * Records what clients have seen, and checks it. The events of the store give its state at each revision. The history is linearizable if
+ * each answer fits the state at its revision, and if the revisions of the answers agree with the order of the calls in time.
  *
  * <p>Threading: any thread adds; one thread checks at the end.
  */
@@ -61,7 +61,7 @@ final class FaultHistory {
 
     private final Queue<Answered> calls = new ConcurrentLinkedQueue<>();
 
-    /** For keys with a lease: until when the store has promised to keep them, and when a watcher first saw their end. */
+    /** For keys with a lease: the time until which the store has promised to keep them, and when a watcher first saw their end. */
     private final Map<String, Long> promisedNs = new ConcurrentHashMap<>();
 
     private final Map<String, Long> deletedNs = new ConcurrentHashMap<>();

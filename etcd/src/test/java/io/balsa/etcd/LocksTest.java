@@ -25,7 +25,7 @@ final class LocksTest {
     @TempDir
     private Path folder;
 
-    /** If the key stayed, this client would get the lock later without knowing it, and nobody else could have it. */
+    /** If the key stayed, this client would get the lock later without knowing it, and no other client could take the lock. */
     @Test
     void shouldLeaveTheQueueWhenTheWaitFails() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);
@@ -130,7 +130,7 @@ final class LocksTest {
         }
     }
 
-    /** The access to a store whose first answers come late. Then everything happens in the thread that ends this. */
+    /** Access to a store that delays its first answers. After the delay, everything runs on the thread that ends the delay. */
     private record Late(StoreAccess store, CompletableFuture<Void> answers) implements StoreAccess {
         @Override
         public CompletableFuture<byte[]> command(final byte[] command) {
@@ -143,7 +143,7 @@ final class LocksTest {
         }
     }
 
-    /** The access to a store at which something happens before the second command. If this fails, so does the command. */
+    /** Access to a store that runs an action before the second command. If the action fails, the command fails, too. */
     private static final class BeforeSecondCommand implements StoreAccess {
         private final StoreAccess store;
         private final Supplier<CompletableFuture<?>> event;

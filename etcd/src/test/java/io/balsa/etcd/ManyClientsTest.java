@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many clients, and clients that stand still. The node has a heap of 128 MiB, and ends if that is not enough. */
+/** Tests many clients, and clients that stop reading. The node has a heap of 128 MiB, and ends if that is not enough. */
 @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
 final class ManyClientsTest {
     private static final int MANY = 10_000;

@@ -37,7 +37,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates random requests for a small number of keys and leases, so that most of them meet earlier ones. Some requests are invalid.
+ * Creates random requests for a small number of keys and leases, so that most requests touch the same keys as earlier ones. Some requests
+ * are invalid.
  */
 final class RandomCalls {
     private static final String[] KEYS = {"a", "a/1", "a/2", "a/2/x", "a/3", "b", "b0", "c", "\u00ff", "z"};

@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.agrona.CloseHelper;
 
-/** The network between nodes, which can cut one of them off. No connection is closed then, and its bytes arrive afterwards. */
+/** The network between nodes. It can isolate one node. The connections stay open, and their bytes arrive when the isolation ends. */
 final class Relays implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<AutoCloseable> sockets = new ConcurrentLinkedQueue<>();

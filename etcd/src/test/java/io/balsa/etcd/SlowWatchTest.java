@@ -59,7 +59,7 @@ final class SlowWatchTest {
         }
     }
 
-    /** A client with watches of the same key. It reads all answers, or only those that tell that a watch was created. */
+    /** A client with watches of the same key. It reads all answers, or only the answers that confirm the creation of a watch. */
     private static final class Watcher implements ClientResponseObserver<WatchRequest, WatchResponse> {
         private final int watches;
         private final boolean isFast;

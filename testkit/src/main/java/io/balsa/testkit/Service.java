@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param isTyped whether the clients send the version of a command before its bytes, see the description of {@link io.balsa.typed}
  * @param commands draws commands
  * @param queries draws queries, or null
- * @param model creates a function that returns the expected result of each command in turn, or null
+ * @param model creates a function that returns the expected result of each command; null if there is no model
  */
 record Service<C, Q, R>(
         Supplier<? extends StateMachine> machines,

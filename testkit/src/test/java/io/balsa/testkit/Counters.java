@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Counts names. A command adds to the count of a name, and results in it. Tests make mistakes in {@link #step}. */
+/** Counts names. A command adds to the count of a name, and returns the new count. Tests plant mistakes in {@link #step}. */
 class Counters implements TypedStateMachine<String, String, Long> {
     final Map<String, Long> counts = new TreeMap<>();
 

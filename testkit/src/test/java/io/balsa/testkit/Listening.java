@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Counts names, including the ends of sessions, and sends each new count to the client. Tests make mistakes in {@link #event}. */
+/** Counts names, including the ends of sessions, and sends each new count to the client. Tests plant mistakes in {@link #event}. */
 class Listening extends Counters implements SessionStateMachine {
     private @Nullable Events events;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public interface BenchCluster extends AutoCloseable {
     /**
-     * Starts the nodes, if this cluster has its own, and waits for a leader.
+     * Starts the nodes, unless the cluster was already running, and waits for a leader.
      *
      * @throws ClusterException if there is no leader in time; the message says why
      */

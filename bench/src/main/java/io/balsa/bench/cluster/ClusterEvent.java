@@ -1,7 +1,7 @@
 package io.balsa.bench.cluster;
 
 /**
- * An event on a node, between two queries to it.
+ * An event that happened on a node between two status queries.
  *
  * @param kind type of the event
  * @param nodeId the node; for an election, the new leader, or 0 if there is none yet

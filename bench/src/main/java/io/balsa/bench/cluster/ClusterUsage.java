@@ -20,7 +20,7 @@ public record ClusterUsage(int leaderId, long cpuNs, Map<Integer, Long> allocate
      * Adds up the reports of all nodes.
      *
      * @param oneProcess whether all nodes share one process; its values are then counted once
-     * @throws ClusterException if none of them is the leader
+     * @throws ClusterException if no node is the leader
      */
     public static ClusterUsage of(final List<StatusReport> reports, final boolean oneProcess) {
         int leaderId = 0;

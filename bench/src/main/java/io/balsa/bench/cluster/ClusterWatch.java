@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 
 /**
- * Queries the status of a cluster's nodes. The connections stay open, because a new connection costs a node more than the answer.
+ * Queries the status of a cluster's nodes. The connections stay open, because accepting a connection is more work for a node than answering
+ * the query.
  *
  * <p>Threading: one thread; blocks.
  */

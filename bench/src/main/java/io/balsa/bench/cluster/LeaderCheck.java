@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 final class LeaderCheck {
     private LeaderCheck() {}
 
-    /** Returns the reason why not and what to do, in one line; empty if the cluster can be measured. */
+    /** Returns why the cluster cannot be measured and what to do, in one line; empty if the cluster can be measured. */
     static Optional<String> problem(final List<NodeAnswer> answers) {
         final List<StatusReport> reports = new ArrayList<>();
         final List<NodeAnswer> silent = new ArrayList<>();

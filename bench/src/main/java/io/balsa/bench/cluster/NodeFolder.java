@@ -38,7 +38,7 @@ public final class NodeFolder implements AutoCloseable {
     }
 
     /**
-     * Creates a folder, and deletes those that killed runs left behind.
+     * Creates a folder, and deletes the folders that killed runs have left behind.
      *
      * @param place the parent directory
      * @throws IOException if it cannot be created

@@ -53,7 +53,7 @@ public final class ProcessCluster implements BenchCluster {
         return create(place, logs, profile, false);
     }
 
-    /** Prepares a cluster, with TLS or without. The clients that this process creates next get the matching settings. */
+    /** Prepares a cluster, with TLS or without. Clients that this process creates afterwards get matching TLS settings. */
     public static ProcessCluster create(
             final Path place, final Path logs, final NodeProfile profile, final boolean hasTls) throws IOException {
         final NodeFolder folder = NodeFolder.create(place);

@@ -23,7 +23,7 @@ public final class BaselineBuilds {
     private final ArmBuilder builder;
 
     /**
-     * Creates it for a repository.
+     * Creates the store for a repository.
      *
      * @param home root of the repository
      * @param builder builds baselines whose build was deleted
@@ -59,7 +59,9 @@ public final class BaselineBuilds {
         }
     }
 
-    /** Returns the directory of a build. It contains the start time of the first fork, to distinguish baselines with the same name. */
+    /**
+     * Returns the directory of a build. Its name contains the start time of the first fork, to distinguish baselines with the same name.
+     */
     private Path jarOf(final Baseline baseline) {
         final long madeAt = Instant.parse(baseline.forks().get(0).startedAt()).toEpochMilli();
         return arms.resolve("baseline-" + baseline.name() + "-" + madeAt + ".jar");

@@ -18,8 +18,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Finds benchmarks that differ between both arms. Each arm runs the benchmark of its own commit. So a change of the benchmark's own code
- * can look like a change in Balsa.
+ * Finds benchmarks whose code differs between the two arms. Each arm runs the benchmark of its own commit. So a change of the benchmark's
+ * own code can look like a change in Balsa.
  *
  * <p>A benchmark's code is its class and all classes of the suite that it needs, compared byte by byte. Even a comment that moves lines
  * counts as a change.

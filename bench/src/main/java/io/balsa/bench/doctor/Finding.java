@@ -13,9 +13,9 @@ public record Finding(String subject, String found, Grade grade, String advice) 
     public enum Grade {
         /** No problem. */
         GOOD,
-        /** Adds noise, or hides some details. */
+        /** The finding adds noise to the results, or hides some details. */
         NOISY,
-        /** Makes results meaningless, or runs impossible. */
+        /** The finding makes results meaningless, or prevents a run. */
         UNFIT
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
  * @param dirty whether the sources differed from it
  * @param seed seed of all trials
  * @param tickMs length of a tick of the simulated clock
- * @param patienceMs time after which a trial is given up
+ * @param patienceMs time limit of a trial
  * @param curves the curves, the published ones first
  */
 public record ElectionRecord(

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * Computes every line of the figure, with the paper's rules and with Balsa's, on a slow disk and on a fast one.
  *
  * <p>The paper reports a "broadcast time" of about 15 ms on gigabit Ethernet (dissertation, 9.4). This is a network round trip plus a disk
- * write, without separate values. Here, the network takes 2 ms, and a slow disk takes the other 13 ms. A fast disk takes 0.2 ms.
+ * write. The paper does not give the two parts separately. Here, the network takes 2 ms, and a slow disk takes the other 13 ms. A fast disk
+ * takes 0.2 ms.
  *
  * <p>Threading: trials run on all processors; each one has its own seed, so the results do not depend on the number of processors.
  */

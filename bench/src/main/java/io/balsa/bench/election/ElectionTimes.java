@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeouts range of the timeouts, such as {@code 150-155}, in ms
  * @param trials number of trials; each is one crash of a leader
- * @param elected number of trials that ended with a new leader; the others were given up
- * @param meanMs mean time from the crash until all other nodes know the new leader; {@code null} if a trial was given up
- * @param percentilesMs the percentiles 0 to 100, in milliseconds; null for a percentile that falls on abandoned trials
+ * @param elected number of trials that ended with a new leader; the other trials timed out
+ * @param meanMs mean time from the crash until all other nodes know the new leader; {@code null} if a trial timed out
+ * @param percentilesMs the percentiles 0 to 100, in milliseconds; null for a percentile that falls on trials that timed out
  */
 public record ElectionTimes(
         String timeouts, int trials, int elected, @Nullable Double meanMs, List<@Nullable Double> percentilesMs) {
     private static final int PERCENT = 100;
 
-    /** Summarises trials. The value {@link ElectionTrial#NOBODY} means that a trial was given up. */
+    /** Summarises trials. The value {@link ElectionTrial#NOBODY} means that a trial timed out. */
     static ElectionTimes of(final Timeouts timeouts, final long[] ticks) {
         final double[] timesMs = Arrays.stream(ticks)
                 .filter(time -> time != ElectionTrial.NOBODY)
@@ -41,12 +41,12 @@ public record ElectionTimes(
         return Math.rint(ms * 10) / 10;
     }
 
-    /** Returns the median; {@code null} if half of the trials were given up. */
+    /** Returns the median; {@code null} if half of the trials timed out. */
     public @Nullable Double medianMs() {
         return percentilesMs.get(PERCENT / 2);
     }
 
-    /** Returns the maximum; {@code null} if a trial was given up. */
+    /** Returns the maximum; {@code null} if a trial timed out. */
     public @Nullable Double worstMs() {
         return percentilesMs.get(PERCENT);
     }

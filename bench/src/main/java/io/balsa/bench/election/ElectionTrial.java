@@ -54,7 +54,7 @@ final class ElectionTrial {
     /**
      * Runs the trial.
      *
-     * @param patienceTicks time after the crash at which the trial is given up
+     * @param patienceTicks time limit of the trial, counted from the crash
      * @return ticks from the crash until all other nodes know the new leader, or {@link #NOBODY}
      */
     long run(final long patienceTicks) {

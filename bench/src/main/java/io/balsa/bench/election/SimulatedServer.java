@@ -25,7 +25,7 @@ final class SimulatedServer implements RaftOutput {
     /**
      * Creates a server.
      *
-     * @param peers all live servers, with the index id - 1, filled by the caller; a server with a higher id has crashed
+     * @param peers all live servers, indexed by id - 1, filled by the caller; a server with a higher id has crashed
      */
     SimulatedServer(
             final Raft core,

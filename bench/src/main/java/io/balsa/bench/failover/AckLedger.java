@@ -27,7 +27,7 @@ final class AckLedger implements CommandPort, CommandPort.AnswerHandler {
         this.clock = clock;
     }
 
-    /** Records that the leader has been dead since this time. It cannot answer any command sent later. */
+    /** Records the time from which the leader is dead. That leader cannot answer any command sent later. */
     void onCrash(final long nowNs) {
         crashNs = nowNs;
     }

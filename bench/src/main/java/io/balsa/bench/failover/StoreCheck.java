@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
  * Compares the store with the acknowledged commands of a load of unique appends.
  *
  * @param lost acknowledged commands whose key is missing
- * @param repeated keys whose value is not exactly one command's
+ * @param repeated keys whose value is not the result of exactly one command
  */
 record StoreCheck(long lost, long repeated) {
     /** Reads all keys with the load's prefix, linearizably, and compares. */

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 /**
  * Runs benchmarks with the allocation profiler and finds those that allocate.
  *
- * <p>A JVM itself allocates occasionally, mainly while it warms up. Code that allocates does so all the time. So a benchmark that exceeds
- * the limit is repeated several times, with longer and longer iterations. It fails only if it exceeds the limit every time.
+ * <p>A JVM itself allocates occasionally, mainly while it warms up. But code that allocates does so in every iteration. So a benchmark that
+ * exceeds the limit is repeated several times, with longer and longer iterations. It fails only if it exceeds the limit every time.
  *
  * <p>Threading: one thread; the benchmarks run in separate JVMs, one after the other.
  */
@@ -70,12 +70,12 @@ public final class AllocationGate {
      *
      * @param measured all benchmarks except those that failed
      * @param offenders those that allocate
-     * @param failures one line for each that could not be measured
+     * @param failures one line for each benchmark that could not be measured
      */
     public record Verdict(List<MicroRecord> measured, List<Offender> offenders, List<String> failures) {}
 
     /**
-     * Runs all benchmarks, and then runs those that allocate again under a profiler.
+     * Runs all benchmarks. Each benchmark that allocates then runs again under a profiler.
      *
      * @throws IOException if no benchmark is found, or if JMH cannot run
      * @throws InterruptedException if the thread is interrupted

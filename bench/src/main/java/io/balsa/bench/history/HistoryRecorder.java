@@ -43,8 +43,8 @@ public final class HistoryRecorder {
     }
 
     /**
-     * Returns whether a run's figures are comparable with others of this machine. This requires nodes that were separate processes on this
-     * machine. Other nodes ran on different hardware, or shared a JVM with the load.
+     * Returns whether a run's figures are comparable with other runs on this machine. This requires that the nodes were separate processes
+     * on this machine. Otherwise they ran on different hardware, or shared a JVM with the load.
      */
     public static boolean takes(final RunRecord run) {
         return run.cluster().form() == ClusterForm.PROCESSES;

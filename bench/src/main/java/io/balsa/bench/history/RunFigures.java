@@ -52,7 +52,7 @@ public final class RunFigures {
         return List.copyOf(all.figures);
     }
 
-    /** The limit of the machine, for comparison with the other figures. */
+    /** Adds the limit of the machine, for comparison with the other figures. */
     private void addLimit() {
         figures.add(new Figure(
                 "limit",

@@ -1,8 +1,8 @@
 package io.balsa.bench.jmh;
 
 /**
- * Makes benchmarks slower by a known share, to test whether a comparison detects it. With {@code -Dbalsa.bench.handicap=0.1}, every tenth
- * operation runs twice and counts once. Without this flag, the compiler removes the call.
+ * Makes benchmarks slower by a known fraction, to test whether a comparison detects it. With {@code -Dbalsa.bench.handicap=0.1}, every
+ * tenth operation runs twice and counts once. Without this flag, the compiler removes the call.
  *
  * <p>Threading: the one thread of a benchmark.
  */

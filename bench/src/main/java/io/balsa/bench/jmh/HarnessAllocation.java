@@ -2,9 +2,12 @@ package io.balsa.bench.jmh;
 
 import io.balsa.bench.result.MicroRecord;
 
-/** Distinguishes the allocations of a benchmark from those of JMH and its profiler, which allocate in each iteration. */
+/** Distinguishes the allocations of a benchmark from the allocations that JMH and its profiler make in each iteration. */
 public final class HarnessAllocation {
-    /** A benchmark with fewer bytes per operation allocates nothing. The profiler counts its own objects too, so it never reports 0. */
+    /**
+     * A benchmark below this number of bytes per operation counts as allocating nothing. The profiler counts its own objects too, so it
+     * never reports 0.
+     */
     public static final double LIMIT_BYTES = 0.01;
 
     /**

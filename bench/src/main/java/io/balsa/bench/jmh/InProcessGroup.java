@@ -8,8 +8,8 @@ import io.balsa.consensus.membership.Membership;
 import java.util.function.Consumer;
 
 /**
- * A consensus group on one thread. It has real cores, but memory instead of disks, and method calls instead of sockets. A write is durable
- * immediately. A message arrives while its sender is being drained.
+ * A consensus group on one thread. It has real consensus cores, but memory instead of disks, and method calls instead of sockets. A write
+ * is durable immediately. A message arrives while its sender is being drained.
  *
  * <p>Threading: one thread. Nothing is allocated after the first election.
  */
@@ -86,7 +86,7 @@ final class InProcessGroup {
     }
 
     /**
-     * Requests reads together and runs the group until the leader may answer them.
+     * Requests several reads at once, and runs the group until the leader may answer them.
      *
      * @return id of the last read
      */

@@ -34,7 +34,7 @@ final class InProcessReplica implements RaftOutput {
     private long readyReadId;
 
     /**
-     * Creates the environment of the core with this id. Both arrays have the index id - 1, and the caller fills them.
+     * Creates the environment of the core with this id. Both arrays are indexed by id - 1, and the caller fills them.
      *
      * @param checked whether the leader adds a checksum to each entry and the others check it; otherwise all members only copy
      */

@@ -103,7 +103,7 @@ public final class JmhSuite {
      */
     public record Outcome(List<MicroRecord> measured, List<String> failures) {}
 
-    /** Is notified about each benchmark. Threading: the thread that runs the suite. */
+    /** A listener that is notified about each benchmark. Threading: the thread that runs the suite. */
     @FunctionalInterface
     public interface Listener {
         /**
@@ -146,7 +146,7 @@ public final class JmhSuite {
     /**
      * Runs the benchmarks. If one fails, the others still run.
      *
-     * @param json file for JMH's own results; for a brief suite, only those of the last benchmark
+     * @param json file for JMH's own results; for a brief suite, it has only the results of the last benchmark
      * @param log file for JMH's output
      * @throws IOException if JMH cannot run
      */

@@ -35,8 +35,8 @@ public class LogRecoveryBenchmark {
 
     private final CRC32C crc = new CRC32C();
     /**
-     * The buffer starts at a page boundary, as in the log. Some processors copy pages four times as slowly to an address slightly after a
-     * boundary.
+     * The buffer starts at a page boundary, as in the log. Some processors copy pages four times slower if the target address is slightly
+     * after a boundary.
      */
     private final ByteBuffer image = BufferUtil.allocateDirectAligned(LogConfig.DEFAULT_SEGMENT_BYTES, PAGE_LENGTH);
 

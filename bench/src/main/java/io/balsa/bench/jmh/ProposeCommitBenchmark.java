@@ -15,8 +15,8 @@ import org.openjdk.jmh.annotations.State;
  * Replicates an entry between the cores of a cluster on one thread, from the proposal to the commit on all of them. The score is per entry
  * and includes the work of all replicas. {@link WholeClusterBenchmark} uses complete nodes.
  *
- * <p>With 0 payload bytes, only the cores run, which handle just indexes and terms. Otherwise each replica also stores the bytes. The
- * leader frames and seals each entry, and the followers check and copy it, like the log and the network do.
+ * <p>With 0 payload bytes, only the consensus cores run. They handle only indexes and terms. Otherwise each replica also stores the bytes.
+ * The leader frames and seals each entry, and the followers check and copy it, like the log and the network do.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -29,7 +29,7 @@ public class ProposeCommitBenchmark {
     @Param({"1", "3", "5", "7"})
     public int size;
 
-    /** Bytes of each entry's payload; 0 for only the cores. */
+    /** Bytes of each entry's payload; 0 to run only the consensus cores. */
     @Param({"0", "16", "256", "4096", "65536"})
     public int payloadBytes;
 

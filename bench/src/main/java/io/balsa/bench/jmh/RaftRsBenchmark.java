@@ -24,7 +24,7 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-// These benchmarks allocate. A growing heap would measure how the kernel provides pages.
+// These benchmarks allocate. With a growing heap, they would measure how fast the kernel provides pages.
 @Fork(jvmArgsAppend = {"-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch", "-XX:+UseSerialGC"})
 public class RaftRsBenchmark {
     private static final RaftConfig CONFIG = RaftConfig.builder(1).build();

@@ -53,7 +53,7 @@ public class RingBenchmark {
         recordLength = command.limit() + payloadBytes;
     }
 
-    /** A batch of commands; the score is for all of it. */
+    /** Passes a batch of commands. The score is for the whole batch. */
     @Benchmark
     public long ingress() {
         for (int i = 0; i < batch; i++) {
@@ -66,7 +66,7 @@ public class RingBenchmark {
         return taker.sum;
     }
 
-    /** A batch of replies; the score is for all of it. */
+    /** Passes a batch of replies. The score is for the whole batch. */
     @Benchmark
     public long egress() {
         for (int i = 0; i < batch; i++) {

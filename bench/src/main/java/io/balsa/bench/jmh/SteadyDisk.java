@@ -12,7 +12,7 @@ import org.openjdk.jmh.infra.Blackhole;
 
 /**
  * The machine's file system, except for syncs: each sync costs a fixed amount of processor time. The duration of a real sync depends on the
- * device and its other users, and is sometimes ten times as long. With real syncs, a comparison would not detect a few more of them.
+ * device and its other users, and is sometimes ten times as long. With real syncs, a comparison would not detect a few additional syncs.
  */
 final class SteadyDisk implements Disk {
     /**

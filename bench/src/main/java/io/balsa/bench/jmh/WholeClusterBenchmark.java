@@ -33,7 +33,7 @@ public class WholeClusterBenchmark {
     @Param({"1", "16", "256"})
     public int batch;
 
-    /** Complete nodes have much code. Compiling it takes longer than the unmeasured iterations of a comparison. */
+    /** Complete nodes run a lot of code. Compiling it takes longer than the unmeasured iterations of a comparison. */
     private static final long WARM_UP_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private SteppedCluster cluster;

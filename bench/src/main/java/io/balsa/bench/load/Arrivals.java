@@ -3,8 +3,8 @@ package io.balsa.bench.load;
 /**
  * The schedule of an open loop: a rate, with equal gaps or with the random gaps of independent users.
  *
- * <p>Each call of {@link #times} returns the same sequence of times. So the thread that sends commands and the thread that wakes it need no
- * communication.
+ * <p>Each call of {@link #times} returns the same sequence of times. So the sending thread and the thread that wakes it do not have to
+ * share any state.
  *
  * @param ratePerSecond mean rate per second, at least 1
  * @param seed seed of POISSON gaps, 0 for CONSTANT; the same seed gives the same gaps

@@ -32,7 +32,7 @@ public record LoadResult(
     }
 
     /**
-     * Returns why the load's results must not be reported; null if they may be.
+     * Returns why the load's results must not be reported; null if they are valid.
      *
      * @param ratePerSecond the intended rate of an open loop; 0 for a closed loop
      */

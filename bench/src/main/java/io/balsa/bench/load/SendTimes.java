@@ -6,8 +6,8 @@ import java.util.Arrays;
  * Stores when each outstanding command was due and when it was sent, by its tag. Tags increase by one from 0. Answers may arrive in any
  * order.
  *
- * <p>The store is a ring. A new tag must wait while an unanswered command still uses its place. So the size of the ring limits the number
- * of outstanding commands.
+ * <p>The store is a ring. A new tag must wait while an unanswered command still uses its slot. So the size of the ring limits the number of
+ * outstanding commands.
  */
 final class SendTimes {
     private static final int CAPACITY = 1 << 18;

@@ -9,13 +9,13 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Measures how much time the log adds to a sync, and how much of the disk's speed it uses if many writers wait. The comparison is a loop of
- * {@code pwrite} and {@code fdatasync} on a preallocated file on the same disk.
+ * Measures how much time the log adds to a sync, and how much of the disk's speed it uses if many writers wait. It is compared with a
+ * minimal loop of {@code pwrite} and {@code fdatasync} on a preallocated file on the same disk.
  *
- * <p>A turn of many writers fills a segment. So each turn starts one segment and creates the next one. The time counts from the end of the
- * first sync to the end of the last. The minimal loop then writes the same number of bytes with each sync. Writers run in one of two
- * patterns. If they overlap, half of them append while the others' sync runs. If they all run at the same moment, all of them append after
- * each sync, and the disk waits during this time.
+ * <p>With many writers, each turn fills one segment. So each turn starts one segment and creates the next one. The time counts from the end
+ * of the first sync to the end of the last. The minimal loop then writes the same number of bytes with each sync. Writers run in one of two
+ * patterns. In the overlapping pattern, half of the writers append while the other half wait for their sync. In the simultaneous pattern,
+ * all writers append after each sync, and the disk is idle meanwhile.
  */
 public final class SyncComparison {
     private static final int ROUNDS = 20;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 /**
  * A temporary directory on the disk that benchmarks measure, {@code -Djava.io.tmpdir}. Its owner deletes it; if the JVM is interrupted, a
- * shutdown hook does.
+ * shutdown hook deletes it.
  *
  * <p>Threading: one owner.
  */

@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /** Runs a minimal loop and the log in turns, and compares the cost of each turn. Threading: one owner. */
 final class Turns {
-    /** Length of the warm-up. In this second, the JVM compiles the code that it also compiles soon after a node's start. */
+    /** Length of the warm-up. In this second, the JVM compiles the hot code, as it does soon after a node starts. */
     private static final long WARMUP_NS = 1_000_000_000L;
 
     private final double[] bare;

@@ -84,9 +84,9 @@ final class WaitingWriters implements AutoCloseable {
     /**
      * Runs the writers until a number of syncs has ended, and returns when no writer waits any more.
      *
-     * @param first number of writers in the first group, whose entries are part of the first sync; at most this number append at once. The
-     *     others append during this sync and are part of the second one, and so on in turns, so that writers always wait for the next sync.
-     *     Without others, all writers append after each sync, and the disk waits for them
+     * @param first number of writers in the first group, which is also the most that append at once. The first sync covers their entries.
+     *     The other writers append during that sync, and the second sync covers them. The groups then take turns. If there is only one
+     *     group, all writers append after each sync, and the disk is idle meanwhile
      */
     void write(final int writers, final int first, final int syncCount) throws IOException {
         syncsBefore = syncs;

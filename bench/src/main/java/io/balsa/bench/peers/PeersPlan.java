@@ -24,7 +24,10 @@ public record PeersPlan(
         int rounds,
         List<PeerLoad> loads,
         double seconds) {
-    /** How long all loads together run before the first measurement. On two cores, the JVMs of three nodes compile for about this long. */
+    /**
+     * Total warm-up time of all loads before the first measurement. On two cores, the JVMs of three nodes need about this long to compile
+     * their code.
+     */
     static final double FIRST_WARMUP_SECONDS = 20;
 
     static final double WARMUP_SECONDS = 1.5;

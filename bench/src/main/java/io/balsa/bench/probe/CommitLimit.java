@@ -2,8 +2,8 @@ package io.balsa.bench.probe;
 
 /**
  * The time of a typical durable command on this machine, if the software itself took no time. It is a round trip from the client to the
- * leader, plus the second fastest of three syncs. The reason is that a commit waits for two disks out of three. A follower's sync starts
- * half a round trip later, and its result needs another half round trip.
+ * leader, plus the second fastest of three syncs. The second fastest sync counts because a commit waits for two disks out of three. A
+ * follower's sync starts half a round trip later, and its result needs another half round trip.
  *
  * <p>The limit is computed from medians, and from round trips between threads that sleep until a message arrives. So it is typical, but not
  * a strict lower bound. A single command can be faster if its syncs were faster, or if a thread was already awake.

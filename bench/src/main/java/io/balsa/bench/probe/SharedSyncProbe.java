@@ -18,8 +18,8 @@ import org.HdrHistogram.Histogram;
  * Measures three simultaneous syncs of one disk, as the three nodes of a cluster on one machine request them.
  *
  * <p>Each round is one command. A leader and two followers start together, each with its own file, and the next round waits for all three.
- * A commit waits for the second fastest of the three. This is known only for each round, so all rounds are stored and not only their
- * distribution.
+ * A commit waits for the second fastest of the three. The second fastest sync can be found only within a round. So the probe stores every
+ * round, and not only a distribution.
  */
 public final class SharedSyncProbe {
     private static final int NODES = 3;

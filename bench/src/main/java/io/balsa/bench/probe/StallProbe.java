@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks whether busy cores stall. To imitate nodes under load, one thread per core runs a busy loop, and another thread syncs the disk. An
- * idle machine does not show such stalls, because a host that limits processor time only stops programs that use much of it.
+ * idle machine does not show such stalls, because a host that limits processor time only stops programs that use a lot of processor time.
  */
 public final class StallProbe {
     /** Shortest pause that counts as a stall. Shorter pauses are normal, because threads share cores on every system. */
@@ -43,7 +43,7 @@ public final class StallProbe {
      *
      * @param directory a directory on the disk that runs write to
      * @throws IOException if the disk fails
-     * @throws InterruptedException when the caller is to stop
+     * @throws InterruptedException if the calling thread is interrupted
      */
     public static Stalls run(final Path directory, final long durationNs) throws IOException, InterruptedException {
         final int cores = Runtime.getRuntime().availableProcessors();
@@ -98,7 +98,7 @@ public final class StallProbe {
     }
 
     /**
-     * Returns whether events fall on the same part of a period. To compare them, each time is treated as an angle, where one period is a
+     * Returns whether events happen at the same phase of a period. To compare them, each time is treated as an angle, where one period is a
      * full turn.
      */
     static boolean isRegular(final long[] momentsNs) {

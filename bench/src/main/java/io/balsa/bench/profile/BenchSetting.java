@@ -38,7 +38,7 @@ public enum BenchSetting {
     OPEN_WARMUP_SECONDS("open.warmup.seconds", Kind.SECONDS, "1"),
     /** Measured part of each open loop. */
     OPEN_SECONDS("open.seconds", Kind.SECONDS, "8"),
-    /** Sampling interval of stage times: the leader records one of this many commands in each load. 0 turns recording off. */
+    /** Sampling interval of stage times: in each load, the leader records one command in this many. 0 turns recording off. */
     STAGES_EVERY("stages.every", Kind.NUMBER, "4"),
     /** How the commands of an open loop are spread over time: evenly, or as independent users would send them. */
     OPEN_ARRIVALS("open.arrivals", Kind.ARRIVALS, "constant"),

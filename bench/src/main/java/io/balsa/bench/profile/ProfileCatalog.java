@@ -62,8 +62,8 @@ public final class ProfileCatalog {
     }
 
     /**
-     * Checks that no load has more outstanding commands than a node accepts from one client. The rest would wait, and the results would be
-     * those of a smaller load.
+     * Checks that no load has more outstanding commands than a node accepts from one client. The extra commands would wait, so the run
+     * would really measure a smaller load.
      */
     private static void checkWindow(final Profile profile) throws ProfileException {
         final String key = NodeSetting.SESSION_WINDOW.key();
@@ -81,7 +81,7 @@ public final class ProfileCatalog {
     private NodeProfile nodeProfile(final String name) throws ProfileException {
         try {
             final NodeProfile profile = NodeProfile.load(directory, name);
-            // Report an invalid value before minutes of measuring.
+            // Report an invalid value now, and not after minutes of measuring.
             profile.effectiveProperties();
             return profile;
         } catch (final ClusterException | IllegalArgumentException e) {

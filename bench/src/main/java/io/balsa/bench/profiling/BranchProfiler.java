@@ -44,7 +44,7 @@ public final class BranchProfiler {
      * Runs the forks and draws the pages.
      *
      * @param forks number of forks of each arm, from 1
-     * @return the differential flame graph, then that of each arm
+     * @return the differential flame graph, then the flame graph of each arm
      * @throws NoSamplesException if there are no samples
      * @throws IOException if a fork cannot be profiled or a page cannot be written
      */
@@ -62,8 +62,8 @@ public final class BranchProfiler {
         final Stacks stacksA = new Stacks();
         final Stacks stacksB = new Stacks();
         for (int fork = 0; fork < forks; fork++) {
-            // Take turns, and let each arm go first equally often. So a machine that changes its speed affects both
-            // arms.
+            // Take turns, and let each arm go first equally often. So a change in the machine's speed affects both arms
+            // equally.
             final boolean isFirstA = fork % 2 == 0;
             (isFirstA ? stacksA : stacksB).addAll(profiler.profile(isFirstA ? armA : armB, plan, event));
             (isFirstA ? stacksB : stacksA).addAll(profiler.profile(isFirstA ? armB : armA, plan, event));

@@ -18,7 +18,7 @@ public final class LoadFlames {
     private final @Nullable Double percentile;
 
     /**
-     * Creates it for a load.
+     * Creates the drawer for a load.
      *
      * @param directory existing directory for the pages
      * @param load description of the load

@@ -17,7 +17,8 @@ public record NodeSamples(String role, int nodeId, ProfileEvent event, Path reco
     private static final String AGENT = "org/agrona/concurrent/AgentRunner.";
 
     /**
-     * Returns all samples. For wall-clock time, only those of the agents are included, because most threads of a JVM only wait.
+     * Returns all samples. For wall-clock time, only the samples of the agent threads are included, because most threads of a JVM only
+     * wait.
      *
      * @throws IOException if the recording cannot be read
      */

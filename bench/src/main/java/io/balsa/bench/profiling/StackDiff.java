@@ -31,7 +31,7 @@ public record StackDiff(
     private static final String KIND = "_\\[[0-9a-z]]$";
 
     /**
-     * The share of a method itself, over all its callers.
+     * The self time of a method as a share of all samples, summed over all its callers.
      *
      * @param name name of its frame
      * @param selfA share of A's samples, 0 to 1
@@ -63,8 +63,8 @@ public record StackDiff(
     }
 
     /**
-     * Returns the shares of the methods themselves, the largest change first. The list has a limited length and leaves out methods without
-     * a change.
+     * Returns the self shares of the methods, the largest change first. The list has a limited length and leaves out methods without a
+     * change.
      */
     public List<Change> changes(final int limit) {
         final Map<String, Change> byName = new TreeMap<>();

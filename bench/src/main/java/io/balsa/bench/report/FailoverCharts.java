@@ -18,7 +18,9 @@ final class FailoverCharts {
     private static final double MS_PER_SECOND = 1e3;
     /** From this number of kills on, the recovery times are drawn as a distribution. */
     private static final int SCATTER_FROM = 4;
-    /** Up to this number of kills, each is drawn. If there are more, only the fastest, the median and the slowest are drawn. */
+    /**
+     * Up to this number of kills, each kill gets its own chart. If there are more, only the fastest, the median and the slowest are drawn.
+     */
     private static final int SINGLE_UP_TO = 6;
 
     private final RunRecord run;

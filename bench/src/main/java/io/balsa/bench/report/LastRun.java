@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /**
  * Compares a run with the previous run of the same profile, machine and JVM.
  *
- * <p>Two runs at different times also differ because the machine does. So a difference is reported only if it is at least 10%, and larger
- * than the variation within each run. To judge a code change, use a comparison in turns.
+ * <p>Two runs at different times also differ because the speed of the machine changes. So a difference is reported only if it is at least
+ * 10%, and larger than the variation within each run. To judge a code change, use a comparison in turns.
  */
 final class LastRun {
     private static final double LEAST_DIFFERENCE = 0.1;

@@ -170,7 +170,7 @@ final class RunCharts {
         return histogram.getValueAtPercentile(percentile) / NS_PER_MS;
     }
 
-    /** Returns the limit to draw; none if the nodes ran on other machines, because the limit belongs to this one. */
+    /** Returns the limit to draw; none if the nodes ran on other machines, because the limit was measured on this machine. */
     private @Nullable Double limitMs() {
         return run.cluster().form() == ClusterForm.ADDRESSES
                 ? null

@@ -8,9 +8,9 @@ import java.util.List;
  *
  * @param load name of the load
  * @param nodeId the leader
- * @param every sampling interval: one of this many commands was timed
+ * @param every sampling interval: one command in this many was timed
  * @param total total time of the sampled commands
- * @param parts the stages that add up to the total, in order; then those that run in parallel
+ * @param parts the stages that add up to the total, in order, followed by the stages that run in parallel
  * @param groups commands grouped by their total time
  * @param hlog file of the raw latencies of each part, relative to the run's directory
  */

@@ -45,11 +45,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures everything that a profile asks for. The order matters. The machine is measured first, while it is idle. Loads on a warm cluster
- * and kills of its leader follow. The benchmarks run last, when the cluster no longer uses the cores.
+ * Measures everything that a profile asks for. The order matters. The machine is measured first, while it is idle. Then come the loads on a
+ * warm cluster, and the kills of its leader. The benchmarks run last, when the cluster no longer uses the cores.
  *
  * <p>If one part fails, the run records a problem and continues with the parts that are still possible. The results so far are saved after
- * each part, and are marked as those of an unfinished run. So a run that is killed can still be reported. Threading: one thread.
+ * each part, and are marked as unfinished. So a run that is killed can still be reported. Threading: one thread.
  */
 public final class BenchRun {
     private static final String SYNC_POLICY = "sync.policy";
@@ -153,8 +153,8 @@ public final class BenchRun {
     }
 
     /**
-     * Saves the results so far, unless Ctrl-C is ending this process. Loads then fail because of it, and the earlier saved results must not
-     * be overwritten.
+     * Saves the results so far, unless Ctrl-C is ending this process. Ctrl-C makes the running load fail, and the earlier saved results
+     * must not be overwritten.
      */
     private void saveUnfinished() throws IOException {
         if (isEnding()) {
@@ -371,7 +371,7 @@ public final class BenchRun {
                         .toList());
     }
 
-    /** Runs the allocation gate. Its measurements replace the earlier ones of the same benchmarks. */
+    /** Runs the allocation gate. Its measurements replace the earlier results of the same benchmarks. */
     private void runGate(final JmhSuite.Listener listener) throws IOException, InterruptedException {
         final AllocationGate.Verdict verdict =
                 new AllocationGate(settings, false, directory.path().resolve("allocation")).run(listener);

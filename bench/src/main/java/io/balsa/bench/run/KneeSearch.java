@@ -4,7 +4,7 @@ import java.util.OptionalInt;
 
 /**
  * Finds the highest rate that the cluster sustains. The rate is doubled until one is missed. Then a few steps of a binary search follow, on
- * a logarithmic scale, between the highest sustained and the lowest missed rate.
+ * a logarithmic scale, between the highest sustained rate and the lowest missed rate.
  *
  * <p>A rate counts as missed only after two failures in a row. On a shared machine, a single stall of the disk says nothing about the rate.
  *

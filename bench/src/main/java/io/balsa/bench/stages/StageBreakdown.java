@@ -18,8 +18,8 @@ import org.HdrHistogram.Histogram;
  * Splits the time of commands into stages. It does this for all commands of a measured window, and for groups of commands with a similar
  * total time.
  *
- * <p>Groups use means, because only means of the stages add up to the mean of the total. The groups show how the slowest commands differ
- * from the rest.
+ * <p>Groups use means, because the means of the stages add up to the mean of the total. Percentiles do not. The groups show how the slowest
+ * commands differ from the rest.
  *
  * <p>Threading: one thread.
  */

@@ -17,7 +17,7 @@ public final class StageSettings {
     /**
      * Returns a profile whose nodes record stage times.
      *
-     * @param every sampling interval: one of this many commands is recorded. The profile stays unchanged if this is 0, or if the profile
+     * @param every sampling interval: one command in this many is recorded. The profile stays unchanged if this is 0, or if the profile
      *     already sets it
      */
     public static NodeProfile applyTo(final NodeProfile nodes, final int every) {

@@ -38,7 +38,7 @@ public final class Conscrypt {
                 + Files.write(folder.resolve("conscrypt.security"), lines).toAbsolutePath();
     }
 
-    /** Makes this JVM use Conscrypt for the SSL contexts that it creates from now on. Returns the action that ends this. */
+    /** Makes this JVM use Conscrypt for the SSL contexts that it creates from now on. Returns an action that uninstalls it. */
     static Runnable install() {
         final Provider provider = provider();
         Security.insertProviderAt(provider, 1);

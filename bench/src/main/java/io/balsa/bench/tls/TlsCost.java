@@ -22,7 +22,7 @@ public record TlsCost(List<Map<Encryption, Turn>> rounds) {
      */
     public record Turn(double commandsPerSecond, double cpuUs, double allocatedBytes) {}
 
-    /** Returns the medians, and the ratios to the plain turn of the same round with their whole range. */
+    /** Returns a table of the medians. It also shows the ratios to the unencrypted turn of the same round, and their range. */
     public Table table(final int outstanding) {
         final Table table = new Table(
                 "%d outstanding commands: median of %d rounds (lowest to highest)"

@@ -25,8 +25,8 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a cluster for each kind of encryption, and loads one at a time. All clusters keep running, so their code stays compiled between
- * turns.
+ * Runs a cluster for each kind of encryption, and sends load to one cluster at a time. All clusters keep running, so their code stays
+ * compiled between turns.
  *
  * <p>Threading: one thread. A shutdown hook stops the clusters, so that Ctrl-C leaves no nodes and no data behind.
  */
@@ -68,7 +68,7 @@ public final class TlsTurns implements AutoCloseable {
             flags.add(Conscrypt.jvmFlag(logs));
         }
         final NodeProfile nodes = new NodeProfile(flags, profile.nodes().nodeProperties());
-        // The provider must be gone before the next turn. The TLS of the JDK would use its ciphers.
+        // Remove the provider before the next turn. Otherwise the JDK's TLS would use its ciphers.
         final Runnable uninstall = encryption == Encryption.CONSCRYPT ? Conscrypt.install() : () -> {};
         final LoadPhases phases;
         try {
@@ -96,7 +96,7 @@ public final class TlsTurns implements AutoCloseable {
         return cluster;
     }
 
-    /** Loads each cluster once. Each round begins with another one. */
+    /** Sends load to each cluster once. Each round begins with a different cluster. */
     public Map<Encryption, TlsCost.Turn> round(final int number, final double seconds)
             throws IOException, InterruptedException {
         final List<Encryption> order = new ArrayList<>(loads.keySet());

@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the winner of a race is better than the profile. It uses only new trials, not those that selected the winner.
+ * Decides whether the winner of a race is better than the profile. It uses only new trials, not the trials that selected the winner.
  *
- * <p>In every block, the profile runs twice and the winner once, in random order. The winner compared with the profile gives the effect.
- * The profile compared with itself gives the current noise, and so the margin. The winner is better if it is IMPROVED on the objective by
- * the rule of {@link Question}, and not REGRESSED on any other figure. There is only one objective. So settings without any effect are
+ * <p>In every block, the profile runs twice and the winner once, in random order. Comparing the winner with the profile gives the effect.
+ * Comparing the profile with itself gives the current noise, which sets the margin. The winner is better if it is IMPROVED on the objective
+ * by the rule of {@link Question}, and not REGRESSED on any other figure. There is only one objective. So settings without any effect are
  * accepted with a probability of at most 2.5%.
  *
  * @param verdicts verdicts, the one on the objective first; empty if there were too few blocks

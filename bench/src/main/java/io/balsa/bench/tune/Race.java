@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Successive elimination (Maron and Moore 1997, "The racing algorithm"). In each round, all candidates and the original profile run once.
- * After some rounds, a candidate that is significantly worse than the best one drops out. The remaining candidates use its time.
+ * After some rounds, a candidate that is significantly worse than the best one drops out. The remaining candidates get the time that it
+ * would have used.
  *
  * <p>Candidates are compared round by round with Wilcoxon's signed-rank interval. The confidence level is low, so a good candidate may drop
  * out by chance. But winning the race is not enough to replace the profile; the confirmation decides this.
@@ -31,7 +32,7 @@ final class Race {
 
     /** The state of one candidate. */
     private static final class Runner {
-        /** Its cost minus the profile's, for each round. */
+        /** The candidate's cost minus the profile's cost, for each round. */
         private final List<Double> differences = new ArrayList<>();
 
         private @Nullable String dropped;

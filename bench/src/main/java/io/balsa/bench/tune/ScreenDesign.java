@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
  * twelve trials, and each factor is changed in six of them. Every other factor is changed in three of these six, and in three of the other
  * six. So the effect of a factor is the difference between two means of six trials, and the effects of all others cancel out.
  *
- * <p>The effects of pairs of factors do not cancel out. One third of each is added to the effect of every other factor. Each block assigns
- * the factors to random columns, so that two blocks do not have the same errors.
+ * <p>The effects of pairs of factors do not cancel out. One third of each such effect is added to the effect of every other factor. Each
+ * block assigns the factors to random columns, so that two blocks do not have the same errors.
  */
 final class ScreenDesign {
     /** Number of trials in a block. */
@@ -33,7 +33,7 @@ final class ScreenDesign {
     }
 
     /**
-     * Creates a random block. Factors with more than one alternative use the next one in the next block.
+     * Creates a random block. If a factor has more than one alternative, each block uses the next alternative.
      *
      * @param factors the factors, at most {@link #COLUMNS}
      * @param block number of the block, from 0

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param effects effects of the alternatives that were tried, by block and factor
  * @param error standard error of an effect, on the same logarithmic scale
- * @param margin a larger effect is not noise, with 95% confidence for each
+ * @param margin noise threshold: each larger effect is real, with 95% confidence
  */
 record Screening(List<Effect> effects, double error, double margin) {
     private static final double CONFIDENCE = 0.95;
@@ -33,7 +33,7 @@ record Screening(List<Effect> effects, double error, double margin) {
     /** Cost of a change that makes trials fail: the same as if everything took twice as long. */
     private static final double FAILED = Math.log(2);
 
-    /** Minimum number of failed trials to blame a change. All of them must contain the change. */
+    /** Minimum number of failed trials before a change is blamed. All of them must contain the change. */
     private static final int NO_ACCIDENT = 3;
 
     /**
@@ -95,7 +95,7 @@ record Screening(List<Effect> effects, double error, double margin) {
     }
 
     /**
-     * Returns the effect of a change in one block. Failed trials are ignored, because most changes in them did not cause the failure. If a
+     * Returns the effect of a change in one block. Failed trials are ignored, because most of their changes did not cause the failure. If a
      * failure counted as a bad result, a harmless change that is part of two failed trials would look much worse than the noise.
      */
     private static double effectInBlock(final List<Trial> members, final Factor factor, final Objective objective) {

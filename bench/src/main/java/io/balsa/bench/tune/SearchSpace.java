@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 /**
  * A profile, and the changes that a search may make to it on a machine.
  *
- * <p>The profile's current value of a setting is not tried again. Threads that never sleep are tried only if each has its own core.
+ * <p>The profile's current value of a setting is not tried again. Spinning threads are tried only if each of them has its own core.
  * Otherwise, three spinning nodes block each other.
  *
  * <p>{@code threading.mode} also decides how a node syncs: on a separate thread, or within the duty cycle, which then waits. How the log
- * writes to the device is not a setting, because the log only has the fastest way. {@link io.balsa.log} explains the choice, and
+ * writes to the device is not a setting, because the log implements only the fastest method. {@link io.balsa.log} explains the choice, and
  * {@code WriteWayBenchmark} measures the alternatives on this machine.
  */
 public final class SearchSpace {

@@ -10,7 +10,9 @@ package io.balsa.bench.tune;
  * @param confirmBlocks lowest number of blocks with three trials; trials that the race does not need are added
  */
 public record TunePlan(double trialSeconds, int screenBlocks, int raceTrials, int challengers, int confirmBlocks) {
-    /** Highest number of blocks. A second block tries the second alternatives. More blocks cost too much for what they show. */
+    /**
+     * Highest number of blocks. A second block tries the second alternatives. More blocks would add too little information for their cost.
+     */
     private static final int MOST_SCREEN_BLOCKS = 2;
 
     private static final int ENOUGH_FOR_ANOTHER = 60;

@@ -37,7 +37,7 @@ public final class TuningDirectory {
     }
 
     /**
-     * Creates it for a new search.
+     * Creates the directory of a new search.
      *
      * @param files directory for raw latencies and the output of the nodes
      */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param name name of the profile to write
  * @param load load of each trial
  * @param screenError standard error of an effect
- * @param screenMargin a larger effect is not noise
+ * @param screenMargin noise threshold of the screen: a larger effect is real
  * @param winner winner of the race; null if there was none
  * @param verdicts verdicts of the confirmation, the one on the objective first; empty without a winner
  * @param promoted whether the winner is better than the profile; if so, it was written as a new profile

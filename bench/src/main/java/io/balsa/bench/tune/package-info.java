@@ -19,9 +19,9 @@
  *
  * <p><b>Why three phases.</b> In the screen, every trial gives information about every factor. Testing one change at a time would need six
  * times as many trials for the same certainty. But the screen cannot separate a factor from pairs of other factors, so it only proposes
- * changes. The race then compares whole combinations. The winner of a race was partly lucky. So it is measured again, and only these new
- * trials count for the verdict ({@link io.balsa.compare.verdict.Question}). The speed of a machine drifts. So the candidates of a round
- * take turns in random order, and are compared round by round.
+ * changes. The race then compares whole combinations. The winner of a race may have won partly by luck. So it is measured again, and only
+ * these new trials count for the verdict ({@link io.balsa.compare.verdict.Question}). The speed of a machine drifts. So the candidates of a
+ * round take turns in random order, and are compared round by round.
  *
  * <p><b>What the search never changes.</b> It keeps the profile's {@code sync.policy}, because syncing before an answer is a guarantee and
  * not a matter of tuning. But it does change how a node syncs: on a separate thread or within the duty cycle, and whether the leader waits

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The folders of a running run and of a killed one. */
+/** Tests the folders of a run that is still active, and of a run that was killed. */
 class NodeFolderTest {
     @TempDir
     Path place;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The build of a baseline, to run it again. */
+/** Tests how the build of a baseline is kept, so that it can run again. */
 class BaselineBuildsTest {
     private final Environment here = SampleEnvironment.of("AMD EPYC", "17");
 

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the benchmarks of this build with those of a build that contains a single class and takes the others from here. */
+/**
+ * Compares the benchmarks of this build with a second build. That build contains a single class, and takes all other classes from this
+ * build.
+ */
 class BenchmarkEditsTest {
     private static final List<ForkPlan> PLANS = Stream.of(
                     "LogAppendBenchmark.append{payloadLength=16}",

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Findings about the kernel's restrictions for profilers. */
+/** Tests the findings about the kernel's restrictions for profilers. */
 class DoctorTest {
     @Test
     void shouldSeeThatKernelFramesAreMissingWhenAddressesAreHidden(@TempDir final Path folder) throws IOException {

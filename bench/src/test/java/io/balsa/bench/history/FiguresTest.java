@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which figures of a measurement are added to the history. */
+/** Tests which figures of a measurement are added to the history. */
 class FiguresTest {
     private static final Offset<Double> EXACT = Offset.offset(1e-9);
 

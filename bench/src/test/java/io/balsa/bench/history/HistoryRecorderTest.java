@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which measurements are added to the history. */
+/** Tests which measurements are added to the history. */
 class HistoryRecorderTest {
     private static final Environment ONE = SampleEnvironment.of("AMD EPYC", "17");
     private static final Environment TWO = ONE.of("0b51e55000000000000000000000000000000000", List.of(), false);

@@ -18,7 +18,7 @@ public class BrittleBenchmark {
     @Param({"throws", "exits", "works"})
     public String behaviour;
 
-    /** A parameter for which only the requested values may run. */
+    /** Only the requested values of this parameter may run. */
     @Param({"1", "2", "3"})
     public int size;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Which commits were the slowest, and when. */
+/** Tests how the slowest commits and their times are found. */
 class CommitTimesTest {
     private final Port port = new Port();
     private final CommitTimes times = new CommitTimes(port, () -> port.nowNs);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pages of one profile and of two, also in a browser. */
+/** Tests the pages for one profile and for two profiles. Some tests open them in a browser. */
 class FlamePageTest {
     private static final String STACKS_A = "main_[j];io/balsa/Gone.run_[j] 40\nmain_[j];io/balsa/Kept.run_[j] 60\n";
     private static final String STACKS_B =

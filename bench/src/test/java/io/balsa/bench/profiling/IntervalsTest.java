@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which times are in one of several intervals. */
+/** Tests whether a time is in one of several intervals. */
 class IntervalsTest {
     @Test
     void shouldJoinStretchesWhenTheyOverlapOrTouch() {

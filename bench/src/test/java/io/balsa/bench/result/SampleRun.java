@@ -189,7 +189,7 @@ public final class SampleRun {
                 file);
     }
 
-    /** Commands whose time is mostly the wait for a quorum; in the slowest ones a disk took long. */
+    /** Commands whose time is mostly the wait for a quorum; for the slowest ones, a disk was slow. */
     private StageRecord stages(final String load, final long medianNs) throws IOException {
         final List<StageSample> samples = new ArrayList<>();
         for (int index = 1; index <= 20_000; index++) {

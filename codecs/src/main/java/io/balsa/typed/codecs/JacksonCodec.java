@@ -27,11 +27,11 @@ import java.util.List;
  * <ul>
  *   <li>Equal objects give equal bytes. The elements of a {@code HashMap} or {@code HashSet} are sorted.
  *   <li>The codec uses fields and ignores getters. A field that is null, 0 or false is left out. So a new field does not change the
- *       encoding until it is used, and old builds can read what new ones write.
+ *       encoding until it is used, and old builds can read what new builds write.
  *   <li>A field that the class does not have is an error. To let old clients read the results of a newer service, annotate the class of the
  *       results with {@code @JsonIgnoreProperties(ignoreUnknown = true)}.
  *   <li>An object of a sealed interface is written with the simple name of its class. So do not rename these classes.
- *   <li>Objects may be nested up to 200 levels deep. Deeper ones are an error.
+ *   <li>Objects may be nested up to 200 levels deep. Deeper nesting causes an error.
  *   <li>Modules of Jackson on the class path are used, such as {@code jackson-datatype-jsr310} for {@code java.time}.
  * </ul>
  *

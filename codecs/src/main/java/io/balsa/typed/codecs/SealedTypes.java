@@ -51,7 +51,7 @@ final class SealedTypes extends JacksonAnnotationIntrospector {
         return annotation == null ? type.getSimpleName() : annotation.value();
     }
 
-    /** Returns whether an element is a sealed type. Jackson also calls this for fields, not only for classes. */
+    /** Returns whether an element is a sealed type. Jackson calls this method for both fields and classes. */
     private static boolean isSealed(final Annotated annotated) {
         return annotated instanceof AnnotatedClass && annotated.getRawType().isSealed();
     }

@@ -166,7 +166,7 @@ class JacksonCodecTest {
                 .isEqualTo("{\"balances\":{\"Aa\":1,\"BB\":2},\"closed\":[1,16],\"nested\":{\"1\":[\"a\",\"b\"]}}");
     }
 
-    /** The state machine may depend on it. */
+    /** The state machine may depend on this behaviour. */
     @Test
     void shouldKeepTheOrderOfMapsThatHaveOne() {
         final Codec<Map<String, @Nullable Long>> codec = JacksonCodec.of(new TypeReference<>() {});

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 
 /** Computes the digest of a build. Two builds are the same if their digests are equal. */
 public final class BuildDigest {
-    /** Manifest attribute with the digest of a kept build. The jar itself contains only a class path, so its own bytes are not enough. */
+    /**
+     * Manifest attribute with the digest of a kept build. The jar itself contains only a class path, so a digest of the jar would not
+     * identify the build.
+     */
     static final Attributes.Name NAME = new Attributes.Name("Versus-Digest");
 
     private BuildDigest() {}
@@ -40,7 +43,7 @@ public final class BuildDigest {
      * Returns the digest of a build.
      *
      * @param tree a file or a directory; the digest covers the names and contents of all files
-     * @param releases addresses of libraries that never change, so that their names are enough
+     * @param releases addresses of libraries that never change, so the digest needs only their names
      */
     static String of(final Path tree, final List<String> releases) throws IOException {
         final List<Path> files;

@@ -153,7 +153,7 @@ public final class BuildStore {
         }
     }
 
-    /** Adds the jars that are named in the manifests of the given jars. Such relative names are valid only in the jar's present folder. */
+    /** Adds the jars that are named in the manifests of the given jars. Such relative names are valid only in the jar's current folder. */
     private static List<Path> complete(final List<Path> classPath) throws IOException {
         final List<Path> all = new ArrayList<>();
         for (final Path element : classPath) {
@@ -183,7 +183,7 @@ public final class BuildStore {
 
     /**
      * Returns whether Maven downloaded a jar as a release. Such a jar never changes, so it needs no copy. A jar that {@code mvn install}
-     * wrote can change, whatever its version.
+     * wrote can change, even if it has a release version.
      */
     private static boolean isRelease(final Path jar) throws IOException {
         final Path origins =

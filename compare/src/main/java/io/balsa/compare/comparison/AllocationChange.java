@@ -12,8 +12,8 @@ import org.apache.commons.statistics.descriptive.Median;
  *
  * <p>JMH and its profilers also allocate memory, a nearly constant amount per iteration. This amount is divided by the number of
  * operations. So if operations are slower, each of them seems to allocate more. A change is therefore reported only if the difference in
- * bytes per operation is statistically significant. If the amount is small enough to come from the harness, the bytes per second must have
- * changed as well.
+ * bytes per operation is statistically significant. If the difference is small enough to come from the harness, the bytes per second must
+ * have changed as well.
  *
  * @param key name of the benchmark, with its parameters
  * @param bytesA bytes per operation in arm A: the median over the forks

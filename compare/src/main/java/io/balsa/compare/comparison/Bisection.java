@@ -18,7 +18,7 @@ public final class Bisection {
     /**
      * Creates a search.
      *
-     * @param commits at least one commit, oldest first; starts after the good commit and ends with the bad one
+     * @param commits at least one commit, oldest first; the list starts after the good commit, and ends with the bad one
      * @param question decides whether a commit is slow
      */
     public Bisection(final List<String> commits, final Question question) {

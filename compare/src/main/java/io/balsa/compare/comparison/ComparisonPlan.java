@@ -10,7 +10,7 @@ import java.util.Map;
  * The benchmarks of a comparison, and its duration.
  *
  * @param benchmarks each benchmark, with the length of its forks
- * @param seconds time for both arms; a comparison takes longer if this is too short for any result
+ * @param seconds time for both arms; if this is too short for any result, the comparison takes longer
  * @param question the question to answer, with its margin
  * @param settings the settings from which this plan was made, by key; saved with the result
  */

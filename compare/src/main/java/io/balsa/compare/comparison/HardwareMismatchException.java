@@ -2,7 +2,7 @@ package io.balsa.compare.comparison;
 
 import java.io.IOException;
 
-/** Thrown if saved results were measured on other hardware than this. */
+/** Thrown if saved results were measured on different hardware. */
 public final class HardwareMismatchException extends IOException {
     private static final long serialVersionUID = 1L;
 

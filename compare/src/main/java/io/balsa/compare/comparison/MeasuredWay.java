@@ -20,7 +20,7 @@ record MeasuredWay(int warmups, int iterations, int iterationMs, boolean samples
     }
 
     /**
-     * Returns a description of the difference between the settings of earlier and present forks. Empty if there is none, or if there are no
+     * Returns a description of the difference between the settings of earlier and current forks. Empty if there is none, or if there are no
      * forks.
      */
     static Optional<String> difference(final List<ForkRecord> earlier, final List<ForkRecord> now) {

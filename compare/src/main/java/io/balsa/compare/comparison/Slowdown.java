@@ -14,7 +14,7 @@ import java.util.Optional;
  * <p>Smaller slowdowns between these commits are ignored. So a commit counts as slow only if it has more than half of the slowdown.
  *
  * @param key name of the verdict that showed the slowdown
- * @param size natural logarithm of the slowdown; 0 if the times did not change, but threads began to sleep
+ * @param size natural logarithm of the slowdown; 0 if the times are unchanged and the only regression is that threads now sleep
  */
 public record Slowdown(String key, double size) {
     /** Returns the slowdown that is largest in relation to its margin; empty if there is none. */

@@ -47,11 +47,11 @@ public record Environment(
      * The file system with the data of the nodes.
      *
      * @param fileSystem type of the file system, such as ext4 or tmpfs
-     * @param device the device below it
+     * @param device the underlying device
      * @param mountOptions options as the kernel lists them
      */
     public record DataDisk(String directory, String fileSystem, String device, String mountOptions) {
-        /** Returns whether the file system is in memory. A sync then writes to no disk, and durable results mean nothing. */
+        /** Returns whether the file system is in memory. A sync then writes to no disk, so results for durable writes are meaningless. */
         public boolean inMemory() {
             return fileSystem.equals("tmpfs") || fileSystem.equals("ramfs");
         }
@@ -70,8 +70,8 @@ public record Environment(
     }
 
     /**
-     * Returns a name for the hardware: processor, cores and memory. Results are comparable only if this name is equal. It can be a
-     * directory name.
+     * Returns a name for the hardware: processor, cores and memory. Results are comparable only if this name is equal. The name is valid as
+     * a directory name.
      */
     public String fingerprint() {
         final String model = processor()

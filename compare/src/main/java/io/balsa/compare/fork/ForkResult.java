@@ -173,7 +173,7 @@ record ForkResult(
         return Base64.getEncoder().encodeToString(Arrays.copyOf(buffer.array(), length));
     }
 
-    /** Rounds to six significant digits, which is more than any of these values needs. */
+    /** Rounds to six significant digits, which is more precision than any of these values needs. */
     private static double round(final double value) {
         if (value == 0 || !Double.isFinite(value)) {
             return 0;

@@ -25,7 +25,7 @@ final class NearNames {
                 .toList();
     }
 
-    /** Returns the share of letters that differ. The whole name, the class or the method is compared, whichever is most similar. */
+    /** Returns the share of letters that differ. It compares the whole name, the class and the method, and uses the closest match. */
     private static double distance(final String wanted, final String name) {
         final String one = wanted.toLowerCase(Locale.ROOT);
         final String other = name.toLowerCase(Locale.ROOT);

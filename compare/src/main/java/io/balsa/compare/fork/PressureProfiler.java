@@ -84,7 +84,7 @@ public final class PressureProfiler implements InternalProfiler {
     public Collection<? extends Result<?>> afterIteration(
             final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
         final double elapsedUs = (System.nanoTime() - startNs) / NS_PER_US;
-        // Do not count one sleep per thread: the thread may already wait for its next iteration.
+        // Ignore one sleep per thread: the thread may already be waiting for its next iteration.
         final double sleeps = Math.max(0, sleeps() - startSleeps - benchmark.getThreads());
         final long cpuStallUs = stallUs("cpu");
         final long ioStallUs = stallUs("io");
@@ -196,7 +196,7 @@ public final class PressureProfiler implements InternalProfiler {
         }
     }
 
-    /** Returns the ticks of all processors by activity, from field 1 of {@code /proc/stat} on. */
+    /** Returns the total processor ticks for each activity, as listed in the first line of {@code /proc/stat}. */
     private static long[] ticks() {
         final long[] ticks = new long[LAST_FIELD];
         try {

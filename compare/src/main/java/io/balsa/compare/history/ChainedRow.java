@@ -11,7 +11,8 @@ import java.util.Map;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
- * The history of one figure that forks measured. It has one point per commit, and for each change the probability that it is only noise.
+ * The history of one figure that was measured with forks. It has one point per commit, and gives for each change the probability that it is
+ * only noise.
  *
  * <p>Several commits can be linked by a chain of comparisons. Their values are then scaled to the speed that the machine had at the latest
  * measurement. The row therefore does not show how the machine changed between the measurements.

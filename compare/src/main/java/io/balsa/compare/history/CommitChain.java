@@ -10,10 +10,11 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Calculates the difference between commits in one figure, from comparisons whose forks took turns.
+ * Calculates how much one figure differs between commits, from comparisons whose forks took turns.
  *
- * <p>The speed of a machine differs from day to day, so values of two days say little about two commits. But a comparison measures both
- * commits at the same time, and its effect does not depend on the day. Effects are logarithms, so they add up along a chain of comparisons:
+ * <p>The speed of a machine differs from day to day, so two commits cannot be compared by values from different days. But a comparison
+ * measures both commits at the same time, and its effect does not depend on the day. Effects are logarithms, so they add up along a chain
+ * of comparisons:
  *
  * <pre>
  *   c1 --(+1%)-- c2 --(-1%)-- c3        c3 against c1: 0%

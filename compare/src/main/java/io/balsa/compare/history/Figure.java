@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param metric name, such as {@code load.closed-16.p50} or {@code fork.LogAppendBenchmark.append.time}
  * @param unit unit of {@code value} and {@code spread}
- * @param better whether less or more is better
+ * @param better whether a lower or a higher value is better
  * @param value the number
- * @param spread most parts are at most this far from {@code value}; {@code null} if there was only one part
+ * @param spread typical distance of the parts from {@code value}; {@code null} if there was only one part
  * @param n number of parts, such as forks, intervals of a load, or killed leaders
  */
 public record Figure(
@@ -27,7 +27,7 @@ public record Figure(
         return isBytes() ? Math.log1p(value) : Math.log(value);
     }
 
-    /** Returns a copy with the value whose {@link #log} is given. The relative spread stays the same. */
+    /** Returns a copy with a new value, given as its {@link #log}. The relative spread stays the same. */
     Figure atLog(final double log) {
         final double other = isBytes() ? Math.max(0, Math.expm1(log)) : Math.exp(log);
         return new Figure(
@@ -38,7 +38,7 @@ public record Figure(
         return unit.startsWith("B/");
     }
 
-    /** Whether less or more is better. */
+    /** Whether a lower or a higher value is better. */
     public enum Better {
         /** For times and bytes. */
         LESS,

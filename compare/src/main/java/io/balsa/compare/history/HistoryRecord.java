@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param subject first line of the commit's message, or {@code unknown}
  * @param dirty whether the sources had uncommitted changes
  * @param figures all measured figures
- * @param against the commit with which its forks took turns; {@code null} if there was none, and in lines of earlier versions
+ * @param against the other commit in the same comparison; {@code null} if there was none, and in lines of earlier versions
  */
 public record HistoryRecord(
         int schemaVersion,
@@ -62,7 +62,7 @@ public record HistoryRecord(
         return commit.length() > 7 ? commit.substring(0, 7) : commit;
     }
 
-    /** Returns the time by which commits are sorted: that of the commit or, if unknown, that of the measurement. */
+    /** Returns the time by which commits are sorted: the commit time, or the time of the measurement if the commit time is unknown. */
     String orderedBy() {
         return Character.isDigit(committedAt.charAt(0)) ? committedAt : measuredAt;
     }

@@ -42,7 +42,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
      * @param fingerprint name of the hardware
      * @param java version of the JVM, without its build number
      * @param profile profile of the runs; {@code null} for forks
-     * @param better whether less or more is better
+     * @param better whether a lower or a higher value is better
      */
     public record Key(
             String fingerprint, String java, @Nullable String profile, String metric, String unit, Better better) {
@@ -71,8 +71,8 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
      * @param at index of its first point
      * @param before the level before
      * @param after the new level
-     * @param isOfCommit whether both levels were measured together. The change then comes from the commit of the first point, or from one
-     *     between it and the point before. Otherwise the machine may also be the cause
+     * @param isOfCommit whether both levels were measured together. The cause is then the first commit of the new level, or an unmeasured
+     *     commit just before it. Otherwise the machine may also be the cause
      */
     public record Change(int at, double before, double after, boolean isOfCommit) {
         /** Returns the natural logarithm of {@code after / before}; infinite or not a number if one of them is 0. */
@@ -80,7 +80,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
             return Math.log(after / before);
         }
 
-        /** Returns whether the level before was better. */
+        /** Returns whether the previous level was better. */
         public boolean isWorse(final Better better) {
             return better == Better.LESS ? after > before : after < before;
         }

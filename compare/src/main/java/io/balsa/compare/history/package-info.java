@@ -12,10 +12,10 @@
  * different rows.
  *
  * <p><b>Finding the commit.</b> The speed of a machine differs from day to day. So a commit is blamed only if it was measured together with
- * another one. {@link io.balsa.compare.history.CommitChain} links the effects of such comparisons, which do not contain the machine's
- * changes. A commit is blamed if the change is larger than the margin of a comparison. The change must also be significant after Holm's
- * adjustment over all figures. If the code did not change, the probability that any commit is blamed is at most 5%. {@code BlameTest}
- * checks this.
+ * another one. {@link io.balsa.compare.history.CommitChain} links the effects of such comparisons, which do not depend on changes in the
+ * machine's speed. A commit is blamed if the change is larger than the margin of a comparison. The change must also be significant after
+ * Holm's adjustment over all figures. If the code did not change, the probability that any commit is blamed is at most 5%.
+ * {@code BlameTest} checks this.
  *
  * <p>Runs are never measured together. For runs, a change is reported only if it exceeds 10% and lasts for at least three runs. No commit
  * is blamed for them.

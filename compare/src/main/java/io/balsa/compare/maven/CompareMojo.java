@@ -181,7 +181,7 @@ public final class CompareMojo extends AbstractMojo {
         return command;
     }
 
-    /** Returns the names in the format of Maven's command line, where an exclamation mark excludes one. */
+    /** Returns the names in the format of Maven's command line, where an exclamation mark excludes a name. */
     static List<String> names(final List<String> wanted, final List<String> unwanted) {
         return Stream.concat(wanted.stream(), unwanted.stream().map(name -> "!" + name))
                 .toList();

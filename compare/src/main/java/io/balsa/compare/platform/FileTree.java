@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public final class FileTree {
     private FileTree() {}
 
-    /** Deletes a directory and its present content at the end of this process, unless the process is killed. */
+    /** Deletes a directory and its current content at the end of this process, unless the process is killed. */
     public static void deleteOnExit(final Path tree) throws IOException {
         try (Stream<Path> walk = Files.walk(tree)) {
             // The JVM deletes in reverse order, so files are deleted before their directory.

@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * Runs git in one repository.
  *
- * <p>In a git hook, environment variables point to the git index of the new commit. They are removed here, because a checkout of another
- * commit would otherwise change that index.
+ * <p>In a git hook, environment variables point to the git index of the new commit. This class removes these variables, because a checkout
+ * of another commit would otherwise change that index.
  *
  * <p>The repository may belong to another user. Git normally refuses that, as protection from foreign hooks and settings. No hook runs here,
  * and the caller already trusts the programs of that repository.
@@ -79,7 +79,7 @@ public final class Git {
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    /** The environment variables that select a repository. The installed git is asked for them once. */
+    /** The environment variables that select a repository. Their names are read once from the installed git. */
     private static final class RepositoryVariables {
         static final List<String> NAMES = names();
 

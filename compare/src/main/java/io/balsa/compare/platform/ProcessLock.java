@@ -19,7 +19,7 @@ public final class ProcessLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Takes the lock. Returns {@code null} if another process, or another part of this one, holds it. */
+    /** Takes the lock. Returns {@code null} if another process, or another part of this process, holds it. */
     public static @Nullable ProcessLock tryTake(final Path file) throws IOException {
         final FileChannel channel = open(file);
         try {

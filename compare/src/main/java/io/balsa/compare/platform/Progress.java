@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Prints the progress of a long command: one line per phase, and one per result. On a terminal, the last line is updated with the elapsed
- * time. Elsewhere no line is overwritten.
+ * time. If the output is not a terminal, no line is overwritten.
  */
 public final class Progress {
     private static final double NS_PER_SECOND = 1e9;

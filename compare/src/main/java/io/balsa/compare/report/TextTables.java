@@ -16,7 +16,8 @@ public final class TextTables {
     }
 
     /**
-     * Renders the title, the column names and the rows. Columns that do not fit continue below, next to the names of the rows.
+     * Renders the title, the column names and the rows. Columns that do not fit go into a second table below, which repeats the names of
+     * the rows.
      *
      * @param width characters in a line; a single long cell can exceed it
      */
@@ -117,7 +118,7 @@ public final class TextTables {
         text.append('\n');
     }
 
-    /** Writes a heading, followed by words. Words that do not fit into the line continue below the first word. */
+    /** Writes a heading, followed by words. If the words do not fit into one line, the next line is indented to the first word. */
     public static String wrapped(final String head, final List<String> words) {
         return wrapped(head, words, Math.min(WIDTH, terminalWidth()));
     }

@@ -90,14 +90,14 @@ public final class Json {
     /**
      * Reads a record.
      *
-     * @throws IOException if the file cannot be read or has another content; the message contains file and position
+     * @throws IOException if the file cannot be read or does not contain such a record; the message contains file and position
      */
     public static <T> T read(final Path file, final Schema<T> schema) throws IOException {
         return parse(text(file), schema, "file=" + file);
     }
 
     /**
-     * Reads one record per line. If the last line is incomplete because the program that wrote it was killed, it is ignored.
+     * Reads one record per line. Ignores an incomplete last line, which a killed program may have left.
      *
      * @throws IOException if the file cannot be read, or if a line is damaged; the message contains file and line
      */

@@ -14,10 +14,10 @@ import org.apache.commons.statistics.descriptive.Median;
  * <p>The cost of a segment is the sum of the distances to its median, divided by the noise. This corresponds to noise with a Laplace
  * distribution, so a single extreme value has little influence. Such a value does not form a separate segment either, because a segment
  * needs {@value #SHORTEST} values. The noise is estimated from the steps between neighbouring values, because changes of level hardly
- * affect these.
+ * affect these steps.
  */
 public final class ChangePoints {
-    /** The fewest values in a segment. */
+    /** Minimum number of values in a segment. */
     public static final int SHORTEST = 3;
 
     /**

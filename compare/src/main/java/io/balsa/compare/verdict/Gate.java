@@ -29,7 +29,7 @@ public final class Gate {
         return Sleeps.overrule(judge(family, question), compared);
     }
 
-    /** Judges forks against those of an earlier session, which are arm A. A benchmark that only one arm ran has no verdict. */
+    /** Judges forks against the forks of an earlier session, which form arm A. A benchmark that only one arm ran has no verdict. */
     public static List<Verdict> unpaired(
             final List<ForkRecord> forks,
             final String armA,
@@ -85,8 +85,8 @@ public final class Gate {
     }
 
     /**
-     * Withdraws a change. If a speed-up may be chance, the benchmark still counts as not slower. If a slowdown may be chance, the benchmark
-     * needs more forks.
+     * Withdraws a change. If a speed-up may be due to chance, the benchmark still counts as not slower. If a slowdown may be due to chance,
+     * the benchmark needs more forks.
      */
     private static Verdict takeBack(
             final Verdict verdict, final Estimate estimate, final double adjusted, final int size) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers the {@link Question} for one benchmark, and gives the reasons. */
 public final class Judge {
-    /** The verdict recommends more forks only up to this multiple of the present number. */
+    /** The verdict recommends more forks only up to this multiple of the current number of forks. */
     private static final int MOST_TIMES_MORE = 10;
 
     /**
@@ -58,8 +58,8 @@ public final class Judge {
     }
 
     /**
-     * Judges forks against those of an earlier session. The interval includes the usual difference between sessions, which more forks do
-     * not reduce.
+     * Judges forks against the forks of an earlier session. The interval includes the usual difference between sessions, which more forks
+     * do not reduce.
      *
      * @param key name of the benchmark that all the forks ran
      */

@@ -49,8 +49,8 @@ public enum Metric implements Quantity {
      * used, which includes waiting. Both arms must pass this check separately. Otherwise, new code that waits could hide its slowdown.
      *
      * <p>A thread that is ready to run but has no processor counts as computing. So a benchmark that never sleeps is recognised on a busy
-     * machine, too. Old records do not contain that waiting time. But even a busy machine leaves some forks almost undisturbed, so the
-     * upper quartile of the forks is used.
+     * machine, too. Old records do not contain that waiting time. So the check uses the upper quartile of the forks: even a busy machine
+     * leaves some forks almost undisturbed.
      */
     static Metric choose(final List<ForkRecord> armA, final List<ForkRecord> armB) {
         return computes(armA) && computes(armB) ? PROCESSOR_TIME : WALL_TIME;

@@ -10,7 +10,7 @@ public enum Outcome {
     EQUIVALENT,
     /** The result is not certain yet. More forks may help. */
     INCONCLUSIVE,
-    /** The forks are not usable for a verdict. More forks of this kind would not help. */
+    /** The forks are not usable for a verdict. Running more forks in the same way would not help. */
     UNSTABLE;
 
     /** Returns whether B is slower or faster. */

@@ -8,7 +8,7 @@ import io.balsa.compare.fork.ForkRecord;
  * <p>Each fork gives one value, its own percentile. So percentiles use the same test as times.
  *
  * <p>On a shared machine, other processes delay the slowest operations, so high percentiles vary more than the median. Their margins are
- * therefore multiples of the requested one. With 5%, the 99th percentile may be slower by 25%, and the 99.9th by 50%.
+ * therefore multiples of the requested margin. With a margin of 5%, the 99th percentile may be slower by 25%, and the 99.9th by 50%.
  */
 public enum Percentile implements Quantity {
     /** The median. */

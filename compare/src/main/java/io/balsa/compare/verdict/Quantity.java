@@ -7,7 +7,7 @@ import org.apache.commons.statistics.descriptive.Median;
 
 /** A quantity by which benchmarks are compared: a time of their forks, or a percentile of their latencies. Less is better. */
 public interface Quantity {
-    /** Returns the last part of its name in the history. */
+    /** Returns the last part of this quantity's name in the history. */
     String figure();
 
     /** Returns the natural logarithm of a fork's value; not finite if the fork has none. */
@@ -46,7 +46,10 @@ public interface Quantity {
         return SignedRank.of(pairs.logRatios(this), confidence);
     }
 
-    /** Estimates the effect of B against A from forks that did not run together. There must be {@link RankSum#enough} of both. */
+    /**
+     * Estimates the effect of B against A from forks that did not run together. Both arms must have enough forks, see
+     * {@link RankSum#enough}.
+     */
     default Estimate unpaired(final List<ForkRecord> armA, final List<ForkRecord> armB, final double confidence) {
         return RankSum.of(logsOf(armA), logsOf(armB), confidence);
     }

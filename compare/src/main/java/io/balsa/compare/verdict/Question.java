@@ -4,8 +4,8 @@ package io.balsa.compare.verdict;
  * The question of every comparison: is B slower than A by more than a margin?
  *
  * <p>A comparison can be continued with more forks, and is then judged again. Each judgement is called a <em>look</em>. Each look can give
- * a wrong answer. So each look has half the error rate of the one before: the first uses 95% intervals, the second 97.5%, the third 98.75%.
- * A 95% interval is wrong on the relevant side in 2.5% of comparisons. The sum of 2.5% + 1.25% + ... stays below 5%.
+ * a wrong answer. So each look has half the error rate of the previous look: the first uses 95% intervals, the second 97.5%, the third
+ * 98.75%. A 95% interval is wrong on the relevant side in 2.5% of comparisons. The sum of 2.5% + 1.25% + ... stays below 5%.
  *
  * @param margin the slowdown that the user accepts, as the natural logarithm of a ratio, above 0
  * @param look number of the look at the same comparison, from 1

@@ -8,10 +8,10 @@ import org.apache.commons.statistics.inference.MannWhitneyUTest;
 /**
  * Estimates the shift between two samples that are not paired.
  *
- * <p>The test is that of Mann and Whitney. The estimate is that of Hodges and Lehmann, the median of all differences {@code b[j] - a[i]}.
- * The interval is that of Moses, whose ends are two of these differences (Hollander, Wolfe, Chicken, "Nonparametric Statistical Methods",
- * 4.1 to 4.3). The null distribution is exact for up to {@value #EXACT} values per sample, and normal for larger samples. Ties do not
- * matter for the interval. In the test, they get their mean rank, and the normal approximation is used.
+ * <p>The class uses the Mann-Whitney test. The estimate is the Hodges-Lehmann estimator: the median of all differences {@code b[j] - a[i]}.
+ * The interval is the Moses interval, whose ends are two of these differences (Hollander, Wolfe, Chicken, "Nonparametric Statistical
+ * Methods", 4.1 to 4.3). The null distribution is exact for up to {@value #EXACT} values per sample, and normal for larger samples. Ties do
+ * not matter for the interval. In the test, they get their mean rank, and the normal approximation is used.
  */
 public final class RankSum {
     private static final int EXACT = 50;

@@ -15,8 +15,8 @@ import java.util.function.ToDoubleFunction;
  * comparisons.
  *
  * <p>A replayed comparison draws random blocks from the recording, with replacement. It takes as many blocks as fit into ten minutes. In
- * each block, one of the two identical arms is chosen at random as A. A slowdown is simulated in one of two ways. The times of B are
- * increased in one benchmark. Or B uses the forks of the third arm, which was really slower.
+ * each block, one of the two identical arms is chosen at random as A. A slowdown is simulated in one of two ways. Either the times of B are
+ * increased in one benchmark, or B uses the forks of the third arm, which was really slower.
  */
 public final class Replay {
     /** One of the two identical arms of a recording. */

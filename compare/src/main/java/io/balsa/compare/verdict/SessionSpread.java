@@ -11,7 +11,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
  *
  * <p>The model has random effects: the level of a session is the level of the code plus a random deviation. The size of this deviation is
  * estimated from commits that were measured more than once, as the distances of their sessions from their mean. There are few such commits.
- * So the differences between parts of recordings are added, with the weight of {@value #KNOWN} repetitions. If there are too few
+ * So the differences between parts of recordings are also used. They have the weight of {@value #KNOWN} repetitions. If there are too few
  * recordings, a default value is used instead. This is the moderated variance of Smyth 2004, "Linear models and empirical Bayes methods for
  * assessing differential expression in microarray experiments". The noise within the sessions is not subtracted, so the estimate tends to
  * be too large.

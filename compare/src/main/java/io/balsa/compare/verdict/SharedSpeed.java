@@ -8,15 +8,16 @@ import org.apache.commons.statistics.descriptive.Median;
 /**
  * Detects that the speed of the machine changed for some seconds. Such a change can look like a difference between forks.
  *
- * <p>The forks of a pair take turns, so a change of the machine affects both, and their ratio stays the same. A decision of the compiler
- * affects only one fork.
+ * <p>The forks of a pair take turns, so a change of the machine affects both, and their ratio stays the same. In contrast, a decision of
+ * the JIT compiler affects only one fork.
  */
 final class SharedSpeed {
     private SharedSpeed() {}
 
     /**
-     * Returns whether two groups of forks come from two speeds of the machine. If the forks themselves caused the groups, the two forks of
-     * a pair would often be in different groups. The machine is the cause if that happens less than half as often as expected by chance.
+     * Returns whether the forks form two groups because the machine ran at two speeds. If the forks themselves caused the groups, the two
+     * forks of a pair would often be in different groups. If such mixed pairs are less than half as frequent as expected by chance, the
+     * machine is the cause.
      */
     static boolean madeGroups(final ForkPairs pairs, final Metric metric) {
         final double[] ratios = pairs.logRatios(metric);

@@ -7,10 +7,9 @@ import org.apache.commons.statistics.inference.WilcoxonSignedRankTest;
 /**
  * Estimates the centre of the differences of pairs, and tests whether it is 0.
  *
- * <p>The test is Wilcoxon's signed-rank test. The estimate is that of Hodges and Lehmann, the median of the Walsh averages
- * {@code (d[i] + d[j]) / 2, i <= j}. The interval is that of Tukey, whose ends are two of these averages. The exact null distribution of
- * the signed-rank statistic selects them, for any number of pairs (Hollander, Wolfe, Chicken, "Nonparametric Statistical Methods", 3.1 to
- * 3.3).
+ * <p>The test is Wilcoxon's signed-rank test. The estimate is the Hodges-Lehmann estimator: the median of the Walsh averages {@code (d[i] +
+ * d[j]) / 2, i <= j}. The interval is Tukey's interval, whose ends are two of these averages. The exact null distribution of the
+ * signed-rank statistic selects them, for any number of pairs (Hollander, Wolfe, Chicken, "Nonparametric Statistical Methods", 3.1 to 3.3).
  *
  * <p>Zeros and ties do not matter for the interval. In the test, zeros are ranked but not added to the sum (Pratt), and ties get their mean
  * rank. The p-value then comes from the normal approximation with a correction for ties. Measured times are almost never equal.
@@ -18,7 +17,7 @@ import org.apache.commons.statistics.inference.WilcoxonSignedRankTest;
 public final class SignedRank {
     private SignedRank() {}
 
-    /** Returns the fewest pairs that give an interval with this confidence. */
+    /** Returns the minimum number of pairs for an interval with this confidence. */
     public static int fewestPairs(final double confidence) {
         int pairs = 1;
         while (2 * Math.pow(0.5, pairs) > 1 - confidence) {

@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * Detects that new code sleeps and the old code did not. The mean time does not show one sleep in a thousand operations. High percentiles
- * do not show it either, because other processes delay slow operations more. But a thread that only computes never sleeps by itself, so the
- * number of sleeps shows it.
+ * Detects new code that sleeps where the old code did not. The mean time does not show one sleep in a thousand operations. High percentiles
+ * do not show it either, because other processes delay slow operations more. But a thread that only computes never sleeps by itself, so
+ * counting the sleeps reveals the change.
  */
 final class Sleeps {
     /** Fewer sleeps are ignored, because they may have other causes. */

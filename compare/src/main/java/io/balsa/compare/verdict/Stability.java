@@ -23,8 +23,8 @@ final class Stability {
     /**
      * Returns the reasons why these forks allow no verdict; empty if there are none.
      *
-     * <p>Code becomes faster while it warms up. This is no problem if it is equal in both arms. But if the effect differs between the two
-     * halves of the measurement, the forks were still warming up. This difference must be significant, and larger than the margin.
+     * <p>Code becomes faster while it warms up. This is not a problem if both arms warm up equally. But if the effect differs between the
+     * two halves of the measurement, the forks were still warming up. This difference must be significant, and larger than the margin.
      */
     static List<String> defects(final ForkPairs pairs, final double margin) {
         final double[] trends = IntStream.range(0, pairs.armA().size())
@@ -34,7 +34,7 @@ final class Stability {
         return defects(SignedRank.of(trends, Question.CONFIDENCE), margin);
     }
 
-    /** Returns the same for forks that did not take turns. */
+    /** Returns the defects of forks that did not take turns. */
     static List<String> defects(final List<ForkRecord> armA, final List<ForkRecord> armB, final double margin) {
         return defects(
                 RankSum.of(

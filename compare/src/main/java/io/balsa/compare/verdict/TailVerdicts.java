@@ -29,7 +29,7 @@ final class TailVerdicts {
         return verdicts;
     }
 
-    /** Judges successful forks against those of an earlier session. */
+    /** Judges successful forks against the forks of an earlier session. */
     static List<Verdict> unpaired(
             final String key,
             final List<ForkRecord> armA,

@@ -16,8 +16,8 @@
  *
  * <p><b>The error rates.</b> If the code is identical, the probability that any benchmark is reported as slower is at most 2.5%. If the
  * code is slower by more than the margin, the probability that it passes is at most 2.5%. With many benchmarks,
- * {@link io.balsa.compare.verdict.Gate} keeps the first rate by Holm's adjustment. If a comparison is continued, each further look has half
- * the error rate of the one before. The total error rate of all looks is at most 5%.
+ * {@link io.balsa.compare.verdict.Gate} uses Holm's adjustment to keep the first of these two rates. If a comparison is continued, each
+ * further look has half the error rate of the previous look. The total error rate of all looks is at most 5%.
  *
  * <p><b>The interval.</b> Each fork is one measurement. Iterations in one JVM share its compiled code and its heap, so they are not
  * independent (Georges, Buytaert, Eeckhout 2007, "Statistically rigorous Java performance evaluation"; Kalibera and Jones 2013, "Rigorous
@@ -36,7 +36,7 @@
  * margins. Sleeps are counted instead of timed ({@link io.balsa.compare.verdict.Sleeps}).
  *
  * <p><b>The number of forks.</b> Some benchmarks vary much more than others. A benchmark stops when its interval is at most half as wide as
- * its margin, and the others get its time ({@link io.balsa.compare.verdict.Precision}).
+ * its margin, and the other benchmarks get its time ({@link io.balsa.compare.verdict.Precision}).
  *
  * <p><b>Saved baselines.</b> If the build of a baseline no longer exists, its saved forks are used. They form no pairs, and the speed of
  * the machine may have changed since then. The interval of {@link io.balsa.compare.verdict.RankSum} is therefore widened by the usual

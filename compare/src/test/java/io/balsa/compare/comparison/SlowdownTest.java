@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests which commits have the slowdown that a bisection searches. */
+/** Tests which commits have the slowdown that a bisection searches for. */
 class SlowdownTest {
     /** The third of ten commits adds 3%, and the eighth adds 15%. */
     @Test

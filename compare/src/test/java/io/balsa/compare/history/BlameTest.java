@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests which commits a history blames. Of 21 commits, one makes one of three benchmarks slower by a tenth, and the others change nothing.
- * Each commit is measured on another day. By then the speed of the machine has changed by up to a quarter, and sometimes the JVM is another
- * one.
+ * Each commit is measured on a different day. By then the speed of the machine has changed by up to a quarter, and sometimes the JVM is
+ * different.
  */
 class BlameTest {
     private static final int COMMITS = 21;

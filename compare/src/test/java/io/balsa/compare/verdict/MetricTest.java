@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests by which time a benchmark is judged. */
+/** Tests which kind of time is used to judge a benchmark. */
 class MetricTest {
     private static List<ForkRecord> forks(final double cpu, final @Nullable Double queued) {
         return IntStream.range(0, 6)

@@ -11,8 +11,9 @@ package io.balsa.consensus.membership;
  *   <li><b>learners next</b> are outgoing voters that become learners at the end of the joint membership. Until then they still vote in the
  *       outgoing half.
  *   <li><b>witnesses</b> are voters of one or both halves that store no payloads, only the metadata of entries.
- *   <li><b>auto leave</b> means that the leader ends the joint membership by itself, as soon as possible.
- *   <li><b>two zones</b> means that a commit needs a majority and voters in two zones, see {@link io.balsa.consensus.quorum.ZoneQuorum}.
+ *   <li><b>auto leave</b> means that the leader ends the joint membership automatically, as soon as possible.
+ *   <li><b>two zones</b> means that an entry is committed only when a majority has it and it is stored in two zones, see
+ *       {@link io.balsa.consensus.quorum.ZoneQuorum}.
  * </ul>
  *
  * <p>Each member has a <em>slot</em>, which is its position among all members sorted by id. Other classes store a value per member in an
@@ -25,20 +26,21 @@ package io.balsa.consensus.membership;
  * <ul>
  *   <li>Each majority contains a voter that stores payloads. Otherwise committed payloads might not exist anywhere. So at most half of the
  *       voters in each half of the membership can be witnesses, which this class checks.
- *   <li>No node becomes leader without the payloads of its entries. So a witness is never a candidate. It never becomes a voter that stores
- *       payloads, and such a voter never becomes a witness (see {@link MembershipChanger}).
+ *   <li>No node becomes leader without the payloads of its entries. So a witness is never a candidate. A witness never becomes a full
+ *       voter, and a full voter never becomes a witness (see {@link MembershipChanger}).
  * </ul>
  *
  * <p>The disadvantage is a lower availability. If only the leader and witnesses have an entry, the entry is unavailable while the leader is
  * down. Meanwhile, the witnesses reject candidates without the entry. A witness gets an entry only after the leader has synced it.
  *
- * <p>If witnesses remain, remove or demote a voter with payloads only through a joint membership ({@link MembershipChange.Transition#IMPLICIT}).
- * With a direct change, that voter may become leader meanwhile and commit its own removal with witnesses alone. They then reject all others.
+ * <p>While there are witnesses, remove or demote a full voter only through a joint membership
+ * ({@link MembershipChange.Transition#IMPLICIT}). With a direct change, that voter may become leader meanwhile and commit its own removal
+ * with witnesses alone. The witnesses would then reject all other candidates.
  *
  * <p>Threading: immutable. Ownership: array arguments and results are copies.
  */
 public final class Membership {
-    /** Maximum number of members in all sets together. Each one needs a bit of a {@code long}. */
+    /** Maximum number of members in all sets together. Each member needs one bit of a {@code long}. */
     public static final int MAX_MEMBERS = Long.SIZE;
 
     /** No members. A node uses this until it knows the membership of its cluster. */
@@ -96,7 +98,7 @@ public final class Membership {
      * @param outgoingVoters ids of the outgoing voters; empty if the membership is not joint
      * @param learners nodes that are not in any set of voters
      * @param learnersNext outgoing voters that are not in {@code voters}; empty if the membership is not joint
-     * @param autoLeave whether the leader ends the joint membership by itself; false if the membership is not joint
+     * @param autoLeave whether the leader ends the joint membership automatically; false if the membership is not joint
      * @throws IllegalArgumentException if the sets are not a valid membership
      */
     public static Membership of(
@@ -147,7 +149,7 @@ public final class Membership {
         return outgoingVoters.length > 0;
     }
 
-    /** Returns whether the leader ends this joint membership by itself. */
+    /** Returns whether the leader ends this joint membership automatically. */
     public boolean autoLeave() {
         return autoLeave;
     }

@@ -1,8 +1,8 @@
 package io.balsa.consensus.membership;
 
 /**
- * A requested change of the {@link Membership}. It contains operations for nodes, in order, and the way to get from the old membership to
- * the new one.
+ * A requested change of the {@link Membership}. It contains an ordered list of operations on nodes, and the kind of transition from the old
+ * membership to the new one.
  *
  * <p>A change without operations and with {@link Transition#AUTO} ends a joint membership, except for {@link #twoZones}.
  *
@@ -25,9 +25,9 @@ public final class MembershipChange {
 
     /** How the change is made. */
     public enum Transition {
-        /** Direct if there is at most one operation. Otherwise through a joint membership that the leader ends by itself. */
+        /** Direct if there is at most one operation. Otherwise through a joint membership that the leader ends automatically. */
         AUTO,
-        /** Through a joint membership that the leader ends by itself. */
+        /** Through a joint membership that the leader ends automatically. */
         IMPLICIT,
         /** Through a joint membership that ends only with another change. */
         EXPLICIT
@@ -69,7 +69,7 @@ public final class MembershipChange {
     }
 
     /**
-     * Returns the change that requires or lifts the rule that commits need two zones, see {@link Membership#needsTwoZones}. It has no
+     * Returns the change that turns on or off the rule that commits need two zones, see {@link Membership#needsTwoZones}. It has no
      * operations, and is also possible in a joint membership.
      */
     public static MembershipChange twoZones(final boolean isNeeded) {
@@ -124,7 +124,7 @@ public final class MembershipChange {
         return zoneRule == ZoneRule.REQUIRE;
     }
 
-    /** Returns whether this change lifts the rule that commits need two zones. */
+    /** Returns whether this change turns off the rule that commits need two zones. */
     public boolean liftsZoneRule() {
         return zoneRule == ZoneRule.LIFT;
     }
@@ -134,7 +134,7 @@ public final class MembershipChange {
         return operations.length > 1 || transition != Transition.AUTO;
     }
 
-    /** Returns whether the leader ends the joint membership by itself, if this change uses one. */
+    /** Returns whether the leader ends the joint membership automatically, if this change uses one. */
     public boolean autoLeave() {
         return transition != Transition.EXPLICIT;
     }

@@ -2,7 +2,7 @@ package io.balsa.consensus.progress;
 
 /**
  * The append messages that were sent to a follower and not acknowledged yet. Their number and their bytes are limited. The last message may
- * exceed the limit of bytes.
+ * exceed the byte limit.
  *
  * <p>Threading: the owner of the core. The ring buffer grows only if necessary, because most groups of a process may be idle.
  */

@@ -3,12 +3,12 @@ package io.balsa.consensus.progress;
 /**
  * What a leader knows about one member: the entries in its log, and the next entry to send.
  *
- * <p>Invariant: {@code 0 <= matchIndex < nextIndex}. Entries up to {@code matchIndex} are durable on the member and equal those of the
- * leader. The only exception is a member that has lost entries after it acknowledged them. It reports this, or it rejects an append. Entries from
- * {@code nextIndex} on were not sent yet.
+ * <p>Invariant: {@code 0 <= matchIndex < nextIndex}. Entries up to {@code matchIndex} are durable on the member and match the leader's log.
+ * The only exception is a member that has lost entries after it acknowledged them. Such a member reports the loss, or rejects an append.
+ * Entries from {@code nextIndex} on were not sent yet.
  *
- * <p>In {@link ProgressState#PROBE}, at most one append is unacknowledged. In {@link ProgressState#REPLICATE}, the limits apply, and in
- * {@link ProgressState#SNAPSHOT}, there is none.
+ * <p>In {@link ProgressState#PROBE}, at most one append is unacknowledged. In {@link ProgressState#REPLICATE}, the configured limits apply.
+ * In {@link ProgressState#SNAPSHOT}, the leader sends no appends.
  *
  * <p>There is no queue of messages. At each drain, the core computes the next message from {@code nextIndex}. Only two facts need a flag:
  * an append that must be sent although there are no new entries, and a heartbeat that must be sent.
@@ -142,7 +142,7 @@ public final class Progress {
         receiving = false;
     }
 
-    /** Records that the member is in the middle of a long message. This holds until its next answer. */
+    /** Records that the member is in the middle of a long message. The flag stays set until the member's next answer. */
     public void onReceiving() {
         receiving = true;
     }
@@ -224,8 +224,9 @@ public final class Progress {
                 }
             }
             case SNAPSHOT -> {
-                // The member may have received another snapshot than the offered one. Any snapshot is sufficient if the
-                // leader's log contains all entries after it.
+                // The member may have received a different snapshot than the one offered. Any snapshot is sufficient if
+                // the leader's log
+                // contains all entries after it.
                 if ((advanced || index >= pendingSnapshotIndex) && matchIndex + 1 >= firstIndexInLog) {
                     becomeReplicate();
                 }
@@ -337,7 +338,7 @@ public final class Progress {
         appendOwed = false;
     }
 
-    /** Handles the report that a snapshot has ended. If it was successful, the answer to the next append shows it. */
+    /** Handles the report that a snapshot transfer has ended. The answer to the next append shows whether it succeeded. */
     public void onSnapshotReport(final boolean succeeded) {
         if (state == ProgressState.SNAPSHOT) {
             snapshotRefused = !succeeded;
@@ -352,7 +353,7 @@ public final class Progress {
         }
     }
 
-    /** Ends the snapshot. The next append is sent after the answer to the next heartbeat. */
+    /** Ends the snapshot transfer. The next append is sent after the answer to the next heartbeat. */
     private void endSnapshot(final boolean succeeded) {
         final long heldIndex = succeeded ? Math.max(matchIndex, pendingSnapshotIndex) : matchIndex;
         becomeProbe();

@@ -39,8 +39,8 @@ public final class ProgressTracker {
     }
 
     /**
-     * Changes the members. Remaining members keep their progress. For new members, the leader starts at the end of its log. They first
-     * count as active, so they have time to answer.
+     * Changes the members. Remaining members keep their progress. For new members, the leader starts at the end of its log. New members
+     * count as active at first, so they have time to answer.
      *
      * @param lastIndex last index of this node's log
      */
@@ -97,7 +97,8 @@ public final class ProgressTracker {
     /**
      * Sets the zone of the member in a slot, 0 for none. The member keeps it as long as it is a member.
      *
-     * <p>If the membership needs two zones, a member in another zone must acknowledge its entries again. It may have moved without its disk.
+     * <p>If the membership needs two zones, a member whose zone has changed must acknowledge its entries again. It may have moved without
+     * its disk.
      */
     public void zone(final int slot, final int zone) {
         if (zoneBySlot.length == 0) {

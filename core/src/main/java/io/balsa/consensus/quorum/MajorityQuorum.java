@@ -44,7 +44,7 @@ public final class MajorityQuorum {
         };
     }
 
-    /** Returns whether {@link #committedIndex} does not change the order of an array with this number of indexes. */
+    /** Returns whether {@link #committedIndex} leaves an array with this number of indexes in its original order. */
     static boolean keepsOrder(final int count) {
         return count <= 3 || count == 5 || count == 7;
     }

@@ -6,10 +6,10 @@ import io.balsa.consensus.membership.Membership;
  * Implements group commit: an entry is committed only if voters in two different zones have it. So the loss of a whole zone, such as a rack
  * or a data centre, does not lose committed entries. This condition is checked in addition to a majority.
  *
- * <p>Voters without a zone and witnesses, which store no payloads, do not count. If the voters of one half of the membership are in fewer
- * than two zones, there is no condition for that half. Such a condition could never be met. The exception is a membership that
- * {@linkplain Membership#needsTwoZones needs two zones}: it commits nothing in this case. So the rule is safe even if the leader does not
- * know the zones of disconnected members.
+ * <p>Voters without a zone do not count. Witnesses do not count either, because they store no payloads. If the voters of one half of the
+ * membership are in fewer than two zones, the condition could never be met. It is then not checked for that half. The exception is a
+ * membership that {@linkplain Membership#needsTwoZones needs two zones}: it commits nothing in this case. So the rule is safe even if the
+ * leader does not know the zones of disconnected members.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */
@@ -17,7 +17,7 @@ public final class ZoneQuorum {
     private ZoneQuorum() {}
 
     /**
-     * Returns the highest index that two zones have, or {@link Long#MAX_VALUE} if there is no condition.
+     * Returns the highest index that is stored in two zones, or {@link Long#MAX_VALUE} if there is no condition.
      *
      * @param matchBySlot for each slot, the highest index known to be in the log of that member
      * @param zoneBySlot for each slot, the zone of that member, 0 for none
@@ -31,7 +31,10 @@ public final class ZoneQuorum {
                 : incoming;
     }
 
-    /** Finds the zone with the highest index, and the highest index of all other zones. The second one is the index that two zones have. */
+    /**
+     * Finds the zone with the highest index, and the highest index of all other zones. The second value is the highest index that is stored
+     * in two zones.
+     */
     private static long half(
             final long voters, final long[] matchBySlot, final int[] zoneBySlot, final long withOneZone) {
         int bestZone = 0;

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * out of range; {@link OutOfMemoryError} when there is no memory left.
  */
 public final class BPlusTree implements AutoCloseable {
-    /** Maximum length of a key in bytes: the longest key of the store, and a number before it. */
+    /** Maximum length of a key in bytes: the longest key of the store, plus a number as a prefix. */
     public static final int MAX_KEY_LENGTH = 4096 + Long.BYTES;
     /** Version of a key that does not exist; real versions are greater. */
     public static final long NO_VERSION = 0;
@@ -55,12 +55,12 @@ public final class BPlusTree implements AutoCloseable {
         return size;
     }
 
-    /** Returns the sum of the versions of all entries. It shows cheaply whether two maps had the same changes. */
+    /** Returns the sum of the versions of all entries. It is a cheap way to check whether two maps had the same changes. */
     long versionSum() {
         return versionSum;
     }
 
-    /** Returns the allocated memory in bytes. It is enough for the largest contents so far, including snapshots, and never shrinks. */
+    /** Returns the allocated memory in bytes. This is the peak usage so far, including snapshots, and it never shrinks. */
     public long reservedBytes() {
         return memory.reservedBytes();
     }
@@ -229,7 +229,7 @@ public final class BPlusTree implements AutoCloseable {
         return previous;
     }
 
-    /** Appends bytes to the value of the key that {@link #seek} was called with. A chain stays the same, and only gets longer. */
+    /** Appends bytes to the value of the key that {@link #seek} was called with. An existing chain is extended, not replaced. */
     void extend(
             final DirectBuffer key,
             final int keyOffset,

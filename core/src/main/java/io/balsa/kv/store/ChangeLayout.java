@@ -20,8 +20,8 @@ import org.agrona.MutableDirectBuffer;
  * {@code span} changes before this one. If the change replaced a {@link LeafEntry}, that entry follows.
  *
  * <p>The jumps are skip pointers that speed up the search for a change. If the previous change and its jump have the same span, this change
- * jumps over both. Otherwise it jumps to the previous change, like all changes of the last page. So a search among n changes of a key needs
- * about log n steps.
+ * jumps over both. Otherwise it jumps to the previous change. Changes in the last page always jump to the previous change. So a search
+ * among n changes of a key needs about log n steps.
  *
  * <p>Threading: stateless. Ownership: the caller keeps the buffers.
  */

@@ -33,8 +33,8 @@ final class ChangeLog {
     static final int UNKNOWN_CHAIN = -1;
 
     /**
-     * A page with at least this length is full, even if it has room. The length includes large values. Otherwise, discarding one page could
-     * remove very much history.
+     * A page counts as full when its changes, including their large values, reach this length. Otherwise, discarding one page could remove
+     * a lot of history.
      */
     private static final int MOST_BYTES = 256 << 10;
 
@@ -116,8 +116,8 @@ final class ChangeLog {
 
     /**
      * Adds the jumps to the changes of a full page. Until then, each one jumps to the previous change of its key. To find a jump, the store
-     * must read two earlier changes, which are often not in a cache. For a whole page, the processor can load these changes in parallel. In
-     * a put, it would have to wait for each one.
+     * must read two earlier changes, which are often not in a cache. For a whole page, the processor can load these changes in parallel.
+     * During a single put, the processor would have to wait for each load.
      */
     private void addJumps(final ChangePage full) {
         final UnsafeBuffer page = arena.writable(full.id);
@@ -159,7 +159,7 @@ final class ChangeLog {
         firstKept++;
     }
 
-    /** Returns the oldest page that was forgotten, but is not released yet. There must be one, see {@link #hasForgotten}. */
+    /** Returns the oldest forgotten page that is not released yet. There must be one, see {@link #hasForgotten}. */
     ChangePage forgotten() {
         return page(oldest);
     }
@@ -179,7 +179,7 @@ final class ChangeLog {
         oldest++;
     }
 
-    /** Returns the place of the oldest change that is kept, or {@link #END} if there is none. */
+    /** Returns the place of the oldest kept change, or {@link #END} if there is none. */
     long first() {
         return firstKept < end ? firstKept << OFFSET_BITS : END;
     }

@@ -10,8 +10,9 @@ record FrozenMemory(FrozenPages pages, FrozenPages valuePages) implements AutoCl
     /** Releases the memory that the store keeps only for this snapshot. Has no effect if already closed. */
     @Override
     public void close() {
-        // Release in this order. The store freezes its tree pages first, so if these are released, the value pages are,
-        // too.
+        // Release in this order. The store freezes its tree pages first, so if the tree pages are released, the value
+        // pages must already be
+        // released.
         valuePages.release();
         pages.release();
     }

@@ -14,7 +14,7 @@ import java.util.List;
  * <p>Guarantees: no byte of these pages changes until {@link #release}:
  *
  * <ul>
- *   <li>This table is a copy, so the arena can extend its own.
+ *   <li>This table is a copy, so the arena can extend its own table.
  *   <li>The arena never writes to the memory in this table. It gives a page new memory before the first write
  *       ({@link PageArena#writable}), and also when it reuses a freed page.
  *   <li>The arena reuses the old memory only after it has seen {@link #isReleased}. This is a volatile read of a field that the reader
@@ -25,7 +25,10 @@ import java.util.List;
 final class FrozenPages {
     private final PageTable table;
     private final int pageCount;
-    /** By page number: set if the arena's page uses other memory, or was free at the snapshot. Only the arena's thread uses this. */
+    /**
+     * One flag per page number. It is set if the arena's page now uses other memory, or was free when the snapshot was taken. Only the
+     * arena's thread uses this.
+     */
     private final BitSet apart;
 
     private final List<StateMemory> orphans = new ArrayList<>();

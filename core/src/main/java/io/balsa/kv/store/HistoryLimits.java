@@ -1,11 +1,11 @@
 package io.balsa.kv.store;
 
 /**
- * How much history a store keeps. If one limit is exceeded, the store forgets its oldest changes, but always whole pages of 16 to 256 KiB. If
- * one of the first two limits is 0, it keeps no history at all.
+ * How much history a store keeps. If any limit is exceeded, the store discards its oldest changes. It always discards whole pages of 16 to
+ * 256 KiB. If {@code revisions} or {@code bytes} is 0, it keeps no history at all.
  *
  * @param revisions maximum number of revisions before the newest one
- * @param bytes maximum length of the changes, with the values that they have replaced
+ * @param bytes maximum length of the changes, including the values that they have replaced
  * @param ageMs maximum age of a change in milliseconds
  */
 public record HistoryLimits(long revisions, long bytes, long ageMs) {

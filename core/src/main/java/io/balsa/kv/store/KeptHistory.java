@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Decides which changes of a store are kept.
  *
- * <p>Discarding changes only moves the start of the history. Their memory is released later, some pages with each transaction.
+ * <p>Discarding changes only moves the start of the history. Their memory is released later: each transaction releases a few pages.
  *
  * <p>Threading: the store's thread.
  */

@@ -15,8 +15,9 @@ import org.agrona.MutableDirectBuffer;
  *   +----------+----------+----------+----------+----------+----------+----------+----------+-----------+
  * </pre>
  *
- * <p>All fields are little endian. {@link EntryHead} describes them. {@code chain} is the first page of a {@link ValueChain}. If it is 0, the
- * value itself follows. A value is stored in the leaf if key and value together have at most {@link #MAX_INLINE_LENGTH} bytes.
+ * <p>All fields are little endian. {@link EntryHead} describes them. {@code chain} is the first page of a {@link ValueChain}. If
+ * {@code chain} is 0, the value itself follows. A value is stored in the leaf if key and value together have at most
+ * {@link #MAX_INLINE_LENGTH} bytes.
  *
  * <p>Threading: stateless. Ownership: the caller keeps the buffers.
  */

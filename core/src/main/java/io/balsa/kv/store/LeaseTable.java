@@ -60,7 +60,7 @@ public final class LeaseTable {
      * Adds or changes a lease.
      *
      * @param ttlMs time to live in milliseconds, at least 1
-     * @param lostMs total time for which leases were paused so far; it is only stored
+     * @param lostMs total time for which leases were paused so far; this class only stores the value
      */
     public void put(final long id, final long ttlMs, final long lostMs) {
         putId(id);
@@ -74,7 +74,7 @@ public final class LeaseTable {
         leases.put(name, 0, Long.BYTES, EMPTY, 0, 0, leases.version());
     }
 
-    /** Removes a lease. Its keys must be removed before. */
+    /** Removes a lease. Its keys must be removed first. */
     public void remove(final long id) {
         exists(id);
         leases.remove();

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Allocates off-heap pages of one size, identified by number. Memory is allocated in chunks of {@link #CHUNK_LENGTH} bytes, and kept
  * until {@link #close}. Freed pages are reused before a new chunk is allocated.
  *
- * <p>{@link #freeze} preserves the memory of all pages for a reader. After that, the first write to a page gives it a copy of this memory
- * ({@link #writable}). The page keeps its number, so references to it stay valid. Without a reader, this costs one comparison per write.
+ * <p>{@link #freeze} preserves the memory of all pages for a reader. After that, the first write to a page moves the page to a copy of its
+ * memory ({@link #writable}). The page keeps its number, so references to it stay valid. Without a reader, this costs one comparison per
+ * write.
  *
  * <p>Threading: one thread; another one may read {@link FrozenPages}. Ownership: the memory returned by {@link #page} is borrowed until the
  * page is freed or made writable. Errors: {@link OutOfMemoryError} when there is no memory for a new chunk.
@@ -31,7 +32,7 @@ final class PageArena implements AutoCloseable {
     private final PageTable table = new PageTable();
     /** Free list, by page number. It is not stored in the pages themselves, because their memory may be frozen. */
     private int[] nextFree = new int[FIRST_PAGE];
-    /** Stack of memory that no page uses: from a new chunk, or left over from a released snapshot. */
+    /** Stack of unused memory blocks. They come from a new chunk, or are left over from a released snapshot. */
     private UnsafeBuffer[] spares = new UnsafeBuffer[0];
 
     private int spareCount;

@@ -5,9 +5,9 @@ import org.agrona.DirectBuffer;
 /**
  * Iterates over the records of a store in key order, either the current ones or those at an earlier moment.
  *
- * <p>The first change after a moment identifies that moment. A key that has not changed since then has its current record. For any other
- * key, the cursor finds the first change since then, which contains the record before it. Keys that were deleted since then are in a tree
- * of their own.
+ * <p>A moment is identified by the first change after it. A key that has not changed since then has its current record. For any other key,
+ * the cursor finds the key's first change after that moment. That change contains the earlier record. A separate tree lists the keys that
+ * were deleted after that moment.
  *
  * <p>{@code for (boolean more = cursor.seek(...); more; more = cursor.next())}. After any change of the store, the position is invalid until
  * the next {@link #seek}.
@@ -34,7 +34,10 @@ public final class RecordCursor {
         found = new RecordView(valuePages);
     }
 
-    /** Shows the records before a change. {@link ChangeLog#END} shows the current ones. The cursor must then seek. */
+    /**
+     * Makes the cursor show the records as they were before a change. {@link ChangeLog#END} shows the current ones. The cursor must then
+     * seek.
+     */
     void showBefore(final long change) {
         bound = change;
     }

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An ordered off-heap map that remembers its earlier contents.
+ * An ordered off-heap map that keeps a history of its contents.
  *
  * <p>Each transaction that changes something has a revision, one higher than the previous one. {@link #begin} starts a transaction and
  * {@link #end} ends it. The current records are in one tree. The record that a change replaces goes into the {@link ChangeLog}, where
@@ -187,7 +187,7 @@ public final class RevisionStore implements AutoCloseable {
         return exists;
     }
 
-    /** Removes the entry that {@link #current} has found. The key must not be stored in its pages. */
+    /** Removes the entry that {@link #current} has found. The key argument must not point into the pages of that tree. */
     private void removeCurrent(final DirectBuffer key, final int keyOffset, final int keyLength) {
         hasChanged |= isOpen;
         attach(current.page(), current.payload(), key, keyOffset, keyLength, 0);
@@ -337,7 +337,7 @@ public final class RevisionStore implements AutoCloseable {
     /**
      * Adds a change from a snapshot. The current records must be loaded, and the changes must be added in their order.
      *
-     * @param cell contains the key, and the {@link LeafEntry} before the change after it
+     * @param cell contains the key, followed by the {@link LeafEntry} from before the change
      */
     void restoreChange(
             final long changeRevision,

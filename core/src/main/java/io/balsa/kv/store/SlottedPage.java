@@ -23,13 +23,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>The caller must check {@link #fits} first. The space of removed cells is reclaimed when it is needed.
  *
- * <p>Threading: one thread. Ownership: pages and keys are borrowed for the call; the key must not lie in the page changed.
+ * <p>Threading: one thread. Ownership: pages and keys are borrowed for the call; the key must not point into the page that is changed.
  */
 final class SlottedPage {
     private static final int NO_SLOT = -1;
     /**
-     * A search reads up to this many slots in their order, to find the first one with the head of the key. The processor then loads them all at once.
-     * A binary search would wait for one after the other.
+     * A search reads up to this many slots in their order, to find the first one with the head of the key. The processor then loads them
+     * all at once. A binary search would have to wait for each load in turn.
      */
     private static final int MOST_SCANNED_SLOTS = 64;
 

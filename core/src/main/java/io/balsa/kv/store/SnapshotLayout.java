@@ -47,8 +47,8 @@ import org.agrona.MutableDirectBuffer;
  *   +----------+--------+--------+-----------------------------------------+
  * </pre>
  *
- * <p>All fields are little endian. Records are in key order, so loading them fills the pages of the tree one by one. A change of a missing key
- * has a record with a key but without a value. If the value before a change is the beginning of the value after it
+ * <p>All fields are little endian. Records are in key order, so loading them fills the pages of the tree one by one. If a key did not exist
+ * before a change, the record of that change has a key but no value. If the value before a change is the beginning of the value after it
  * ({@link ChangeLayout#SHARES_VALUE}), its length is given, but its bytes are omitted.
  *
  * <p>Threading: stateless. Ownership: the caller keeps the buffers.

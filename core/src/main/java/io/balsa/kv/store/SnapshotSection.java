@@ -9,7 +9,7 @@ import org.agrona.MutableDirectBuffer;
  * <p>Threading: the thread that writes the snapshot.
  */
 interface SnapshotSection {
-    /** Moves to the next item, at first to the first one. Returns false if there is none. */
+    /** Moves to the next item. The first call moves to the first item. Returns false if there is none. */
     boolean next();
 
     /** Returns the length of the current head in bytes, at most 5000. */

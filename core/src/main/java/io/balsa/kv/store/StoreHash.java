@@ -6,10 +6,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Computes a hash of a store's contents. It does not depend on their distribution over pages.
+ * Computes a hash of a store's contents. The hash does not depend on how the contents are distributed over pages.
  *
- * <p>The hash covers the entries in key order. Of each, it covers key length, key, version, value length and value, in words of eight
- * bytes. Revisions and history follow only if the store has some, so that the first releases compute the same hash.
+ * <p>The hash covers the entries in key order. For each entry, it covers key length, key, version, value length and value, in words of
+ * eight bytes. Revisions and history follow only if the store has any, so that the first releases compute the same hash.
  *
  * <p>Threading: the tree's thread, which is blocked until the whole store is read.
  */
@@ -44,7 +44,10 @@ public final class StoreHash {
         return hash;
     }
 
-    /** Adds a change to the hash. The value before a change is not covered. An earlier hash has covered it, when it was the current one. */
+    /**
+     * Adds a change to the hash. The value before a change is not covered. An earlier hash covered that value while it was still the
+     * current value.
+     */
     private void addChange(final DirectBuffer page, final int offset) {
         addWord(ChangeLayout.revision(page, offset));
         addWord(ChangeLayout.flags(page, offset));

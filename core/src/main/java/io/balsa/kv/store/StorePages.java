@@ -1,8 +1,8 @@
 package io.balsa.kv.store;
 
 /**
- * The memory of a store: pages for its trees and its history, and smaller ones for large values. All parts of a store share it, so memory that
- * one of them frees is used by the others.
+ * The memory of a store: pages for its trees and its history, and smaller pages that form the chains of large values. All parts of a store
+ * share it, so memory that one of them frees is used by the others.
  *
  * <p>Threading: one thread; another one may read {@link FrozenMemory}.
  */

@@ -37,8 +37,8 @@ final class TreeBalance {
     }
 
     /**
-     * Takes one step towards more room in the leaf of a path. Splits the lowest page whose parent has room for another child, or adds a
-     * new root if there is none. The path is invalid afterwards. The caller must seek again, and repeat this call until there is room.
+     * Does one step to make room in the leaf of a path. Splits the lowest page whose parent has room for another child, or adds a new root
+     * if there is none. The path is invalid afterwards. The caller must seek again, and repeat this call until there is room.
      */
     void split(final TreePath path) {
         int step = path.height() - 1;

@@ -91,8 +91,8 @@ public final class TreeCursor {
     }
 
     /**
-     * Counts the entries from the current one up to a bound, exclusive, and moves to the first entry after them. Reads one key per
-     * page instead of all.
+     * Counts the entries from the current one up to a bound, exclusive, and moves to the first entry after them. Reads only one key per
+     * page.
      *
      * @param length length of the bound in bytes; 0 means no bound
      */

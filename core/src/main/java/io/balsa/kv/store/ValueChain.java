@@ -91,7 +91,7 @@ final class ValueChain {
         }
     }
 
-    /** Returns whether a value starts with the given bytes. It must be at least as long as these. */
+    /** Returns whether a value starts with the given bytes. The value must be at least as long as these bytes. */
     boolean startsWith(final int first, final DirectBuffer other, final int offset, final int length) {
         int page = first;
         int done = 0;

@@ -1,5 +1,5 @@
 /**
- * An ordered off-heap map from byte strings to byte strings, which remembers its earlier contents.
+ * An ordered off-heap map from byte strings to byte strings, with a history of its contents.
  *
  * <p>The map is a B+tree of slotted pages ({@link io.balsa.kv.store.PageLayout}). Keys and small values are stored in the leaves. Larger
  * values are stored in separate chains of pages ({@link io.balsa.kv.store.ValueChain}). Each slot contains eight bytes of its key, after

@@ -30,7 +30,7 @@ final class ArchiveRestore {
      * Reads the archive.
      *
      * @param clusterId id of the new cluster
-     * @throws IllegalArgumentException when the id is that of the old cluster, or the archive is that of another state machine
+     * @throws IllegalArgumentException when the id equals the old cluster's id, or the archive belongs to another state machine
      */
     ArchiveRestore(final Disk disk, final Path directory, final long clusterId, final PrintWriter err) {
         this.disk = disk;
@@ -48,7 +48,7 @@ final class ArchiveRestore {
     }
 
     /**
-     * Writes the backup, passes it to an action, and deletes it. Without a time and an index, it has the newest state.
+     * Writes the backup, passes it to an action, and deletes it. If neither a time nor an index is given, the backup has the newest state.
      *
      * @param place folder of the new cluster; the backup is written next to it
      */

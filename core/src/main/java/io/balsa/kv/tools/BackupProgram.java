@@ -184,7 +184,7 @@ public final class BackupProgram {
                 confirm();
             }
             final SnapshotFile created = state.write(file);
-            // The replay does not follow the members, and a restore does not need them.
+            // The replay does not track the membership, and a restore does not need it.
             final ObjectNode json = Json.of(created).without("members");
             losses.put(json.putObject("mayBeLost"));
             out.println(asJson ? Json.line(json) : "backup: " + description(created));

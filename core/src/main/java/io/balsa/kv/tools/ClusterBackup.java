@@ -53,7 +53,7 @@ final class ClusterBackup {
      * @param addresses client addresses of the nodes, as {@code host:port,host:port}
      * @param clusterId required cluster id of the nodes, 0 for any
      * @param to the backup; must not exist
-     * @param timeout applies twice: until the node knows what was acknowledged, and until its snapshot is written
+     * @param timeout time limit for each of two steps: the node learns what was acknowledged, and then it writes its snapshot
      * @throws ClusterException when no node answers, or the node cannot write a snapshot in time
      */
     SnapshotFile create(final String addresses, final long clusterId, final Path to, final Duration timeout) {
@@ -108,8 +108,8 @@ final class ClusterBackup {
     }
 
     /**
-     * Returns the nodes to ask, best first. Only nodes on this machine if there are any. Followers come before the leader, because
-     * a snapshot on a follower does not slow down clients.
+     * Returns the nodes to ask, best first. If there are nodes on this machine, returns only those. Followers come before the leader,
+     * because a snapshot on a follower does not slow down clients.
      */
     private Deque<SnapshotPromise> nodes(final String[] addresses, final long clusterId) {
         final Deque<SnapshotPromise> here = new ArrayDeque<>();

@@ -11,8 +11,8 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
- * The ports at which the nodes of a local cluster serve clients of etcd. They are in {@code FOLDER/etcd.properties}, by node id. Without this
- * file, the cluster serves only its own clients.
+ * The ports at which the nodes of a local cluster serve clients of etcd. They are in {@code FOLDER/etcd.properties}, by node id. Without
+ * this file, the cluster serves only Balsa clients.
  */
 final class ClusterEtcd {
     /** Clients of etcd use this port by default. */

@@ -47,7 +47,7 @@ public abstract sealed class ClusterFolder implements AutoCloseable permits Clus
         return folder;
     }
 
-    /** Returns the cluster id. Nodes reject nodes and clients that have another one. */
+    /** Returns the cluster id. A node rejects other nodes and clients with a different cluster id. */
     public final long clusterId() {
         return clusterId;
     }

@@ -10,7 +10,7 @@ import java.util.List;
  * Adds a node to a cluster on this machine, while the cluster serves its clients.
  *
  * <p>The new node announces its address. Nodes with an older protocol read addresses only from their settings. If there is such a node, all
- * are restarted, one at a time. After an interruption, a second call starts from the beginning, with the same new node.
+ * nodes are restarted, one at a time. After an interruption, a second call starts from the beginning, with the same new node.
  *
  * <p>Threading: one owner; blocks.
  */
@@ -80,7 +80,7 @@ final class ClusterGrowth {
         out.println("node " + node.member().nodeId() + " started: pid=" + node.pid());
     }
 
-    /** Returns the former nodes. The leader is last, because its restart interrupts clients. */
+    /** Returns the existing nodes. The leader is last, because its restart interrupts clients. */
     private static List<NodeProcess> othersInOrder(final ClusterProcesses cluster, final int leaderId) {
         return cluster.nodes().stream()
                 .filter(node -> node.member().nodeId() != cluster.joiningId())

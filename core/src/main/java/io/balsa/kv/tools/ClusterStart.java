@@ -89,7 +89,7 @@ final class ClusterStart {
         try {
             return cluster.awaitLeader(timeout);
         } catch (final ClusterException e) {
-            // Leave the running nodes alone: they may need more time, or may be a majority without the failed node.
+            // Leave the running nodes alone: they may need more time, or may form a majority without the failed node.
             final List<Integer> running = cluster.nodes().stream()
                     .filter(NodeProcess::isRunning)
                     .map(node -> node.member().nodeId())

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of the nodes at some addresses, and of all further members that they name.
+ * The status of the nodes at some addresses, and of all other members that these nodes report.
  *
  * <p>Threading: one owner; {@link #of} blocks.
  */

@@ -64,7 +64,7 @@ final class ClusterTls {
     }
 
     /**
-     * Returns the settings of a port for foreign clients, which check the address of the server; none if the cluster does not use TLS.
+     * Returns the settings of a port for third-party clients, which check the address of the server; none if the cluster does not use TLS.
      *
      * @param name first part of the keys
      */

@@ -40,7 +40,7 @@ final class CommandLines {
 
     private static final Path OUTPUT = Path.of("/proc/self/fd/1");
 
-    /** Log format with one line per event. The time names its zone, so {@code scripts/backup} accepts it as it is. */
+    /** Log format with one line per event. The time includes its zone, so it can be passed to {@code scripts/backup} unchanged. */
     private static final String LOG_FORMAT = "%1$tFT%1$tT.%1$tL%1$tz %4$s %5$s%6$s%n";
 
     private CommandLines() {}
@@ -107,7 +107,7 @@ final class CommandLines {
     }
 
     /**
-     * Checks the number that an option has.
+     * Checks that the value of a numeric option is not too low.
      *
      * @param value value of the option; null if the option was not given
      * @throws IllegalArgumentException if it is too low

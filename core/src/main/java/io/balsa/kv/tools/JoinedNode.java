@@ -84,7 +84,7 @@ final class JoinedNode extends ClusterFolder {
         }
     }
 
-    /** A running node knows the current members. Those in its settings may have moved or left. */
+    /** A running node knows the current members. The members in its settings may have moved or left. */
     @Override
     public String clientAddresses() {
         return node().isRunning()
@@ -106,7 +106,7 @@ final class JoinedNode extends ClusterFolder {
     @Override
     NodeProcess restart(final int nodeId, final Duration timeout) {
         final NodeProcess before = node(nodeId);
-        // Before the node is stopped, because it could not start again with invalid settings.
+        // Do this before the node is stopped, because it could not start again with invalid settings.
         final JoinedNode after = takeOverSettings(folder(), nodeId);
         stop(List.of(before));
         after.node().start();
@@ -122,7 +122,7 @@ final class JoinedNode extends ClusterFolder {
     /**
      * Checks the settings for the next start. Updates the path of the data directory, because the folder may have been moved.
      *
-     * @return the node with these settings, which may have changed its address
+     * @return the node with these settings; its address may have changed
      * @throws IllegalArgumentException when a setting is invalid
      */
     private static JoinedNode takeOverSettings(final Path folder, final int nodeId) {

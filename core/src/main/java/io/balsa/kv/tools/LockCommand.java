@@ -110,7 +110,10 @@ final class LockCommand implements Callable<Integer> {
         return words;
     }
 
-    /** Waits for the program and returns its exit code. It must not outlive the lock, because the next holder would run at the same time. */
+    /**
+     * Waits for the program and returns its exit code. The program must not run longer than the lock is held, because the next holder would
+     * run at the same time.
+     */
     private int hold(final KvLock lock, final Process process) throws InterruptedException {
         final Thread onSignal = new Thread(
                 () -> {

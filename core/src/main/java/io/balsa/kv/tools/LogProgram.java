@@ -148,7 +148,10 @@ public final class LogProgram {
                 archive -> printNote(changes.print(key, archive::replayHistory, "archive.bytes")));
     }
 
-    /** Reads a data directory or an archive. After an archive, says what it covers, because it may have gaps. Returns the exit code. */
+    /**
+     * Reads a data directory or an archive. For an archive, also prints the range that it covers, because it may have gaps. Returns the
+     * exit code.
+     */
     private int readLog(final Path directory, final Consumer<Path> ofData, final Consumer<ArchiveBackup> ofArchive) {
         final Path path = directory.toAbsolutePath().normalize();
         if (isDataDirectory(path) || !ArchiveCheck.isArchive(disk, path)) {

@@ -12,8 +12,8 @@ import java.util.Locale;
 import picocli.CommandLine;
 
 /**
- * Converts the value of an option that is a date and a time. The value must name its time zone. A guess could be wrong by hours, and the user
- * would get a wrong state without any sign of it.
+ * Converts the value of an option that is a date and a time. The value must name its time zone. A guess could be wrong by hours, and the
+ * user would get a wrong state without noticing.
  */
 final class MomentOption implements CommandLine.ITypeConverter<Instant> {
     /** For the help of an option. */

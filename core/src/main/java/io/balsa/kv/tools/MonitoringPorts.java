@@ -38,7 +38,7 @@ record MonitoringPorts(Map<Integer, Integer> byNode) {
         return byNode.isEmpty() ? 0 : Collections.max(byNode.values());
     }
 
-    /** Returns the ports for these members. Those without a port get a free one above all others, if there is any. */
+    /** Returns the ports for these members. A member without a port gets a free port above all others, if there is one. */
     MonitoringPorts with(final List<Member> members) {
         final Map<Integer, Integer> ports = new HashMap<>(byNode);
         ports.keySet().retainAll(members.stream().map(Member::nodeId).toList());
@@ -60,7 +60,7 @@ record MonitoringPorts(Map<Integer, Integer> byNode) {
         try {
             return FreePorts.find(first, count);
         } catch (final IllegalStateException e) {
-            // The members use the last ports of the machine. They also work without monitoring ports.
+            // There is no free port above the members' ports. The members also work without monitoring ports.
             return List.of();
         }
     }

@@ -27,7 +27,7 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
     private static final List<String> DEFAULT_JVM_ARGUMENTS =
             List.of("-XX:+UseSerialGC", "-Xms64m", "-Xmx256m", "-XX:MaxDirectMemorySize=4g", "-Xshare:auto");
 
-    /** Matches a second flag, a comment, a backslash that continues the line, and a value that is a word of its own. */
+    /** Matches a line that has more than one flag: a second flag, a comment, a continuation backslash, or a value after a space. */
     private static final Pattern MORE_THAN_A_FLAG = Pattern.compile("\\s(-[XD]|#\\s|\\\\$)|^--[\\w-]+\\s");
 
     /** Settings that differ between nodes or clusters, and so cannot be part of a profile. */

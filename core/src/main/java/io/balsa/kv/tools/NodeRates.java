@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 record NodeRates(StatusReport before, StatusReport now) {
 
-    /** Returns the rates, or null if there are none: the node did not answer twice, or was restarted in between. */
+    /** Returns the rates, or null if one of the two reports is missing, or if the node restarted between them. */
     static @Nullable NodeRates between(final @Nullable StatusReport before, final @Nullable StatusReport now) {
         return before == null || now == null || now.uptimeMs() <= before.uptimeMs() ? null : new NodeRates(before, now);
     }

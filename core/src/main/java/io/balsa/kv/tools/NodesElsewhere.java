@@ -30,7 +30,7 @@ final class NodesElsewhere {
     /**
      * Checks that the folder is not a copy of a running cluster's folder. A command could otherwise change the wrong cluster.
      *
-     * @throws ClusterException if it is one
+     * @throws ClusterException if the folder is such a copy
      */
     void checkNoOriginal() {
         // In a container, a node can have another name for the same directory.

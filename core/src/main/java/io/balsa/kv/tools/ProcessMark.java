@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Identifies a process, and distinguishes it from a later one with the same id.
  *
  * <p>Linux reports the start of a process relative to the boot of the machine, and this value never changes. A start time from the system
- * clock can change when the clock is corrected. It is used only on other systems, and for files written by older releases.
+ * clock can change when the clock is corrected. That time is used only on other systems, and for files written by older releases.
  *
  * @param pid process id
- * @param bootedStart id of the boot, and start of the process after it; null if the system does not report them
+ * @param bootedStart the boot id, and the start time of the process relative to the boot; null if the system does not report them
  * @param startEpochMs start by the system clock, in milliseconds since the epoch
  * @param folder folder of the node; empty for files written by older releases
  */

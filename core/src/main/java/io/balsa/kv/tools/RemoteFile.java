@@ -32,7 +32,7 @@ final class RemoteFile implements DiskFile {
      *
      * @param address client address of the node
      * @param clusterId required cluster id of the node, 0 for any
-     * @param credentials the proof that this client may read snapshots
+     * @param credentials the credentials that allow this client to read snapshots
      * @param index log index of the snapshot
      */
     RemoteFile(final String address, final long clusterId, final byte[] credentials, final long index) {

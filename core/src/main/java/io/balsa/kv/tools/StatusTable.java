@@ -86,7 +86,7 @@ final class StatusTable {
         return lines;
     }
 
-    /** Returns the zones of the nodes that answer, if any has one or commits need them. */
+    /** Returns the zones of the nodes that answer. They are shown only if a node has a zone, or if commits need two zones. */
     private List<String> zones() {
         final List<StatusReport> reports =
                 rows.stream().map(Row::report).filter(Objects::nonNull).toList();
@@ -133,7 +133,7 @@ final class StatusTable {
                 adviceOnDifferences(counts));
     }
 
-    /** Returns which nodes to replace. A node is wrong if it differs from most members, and these agree. */
+    /** Returns which nodes to replace. A node is wrong if it differs from most members, and those members agree with each other. */
     private String adviceOnDifferences(final Map<Integer, Integer> counts) {
         final long replicas = rows.stream()
                 .filter(row -> row.report == null || !row.report.isWitness())

@@ -82,7 +82,8 @@ final class TopTable {
                 .orElse("NO LEADER");
         final List<NodeRates> rates =
                 rows.stream().map(Row::rates).filter(Objects::nonNull).toList();
-        // Every node applies all writes, and after a restart also old ones. Each query is answered by one node.
+        // Every node applies all writes, and applies old writes again after a restart. Each query is answered by one
+        // node.
         final long writes = rates.stream()
                 .filter(node -> node.now().role() == NodeRole.LEADER)
                 .mapToLong(NodeRates::commandsPerSecond)

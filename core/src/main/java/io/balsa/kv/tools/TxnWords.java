@@ -22,7 +22,7 @@ final class TxnWords {
         this.words = new ArrayDeque<>(words);
     }
 
-    /** @throws IllegalArgumentException when the words are no transaction */
+    /** @throws IllegalArgumentException when the words do not form a transaction */
     static KvTxn parse(final List<String> words) {
         return new TxnWords(words).transaction(0);
     }
@@ -62,7 +62,7 @@ final class TxnWords {
         return transaction;
     }
 
-    /** Returns null if the word begins no condition. */
+    /** Returns null if the word does not begin a condition. */
     private @Nullable KvCompare condition(final String verb) {
         return switch (verb) {
             case "if" -> KvCompare.value(KvRange.key(key(verb)), KvCompare.Relation.EQUAL, bytes(verb));

@@ -30,7 +30,7 @@ final class UserOption {
         }
     }
 
-    /** Logs the user in, and returns the proof for requests to administer the cluster. It is empty if there is no user. */
+    /** Logs the user in, and returns the credentials for requests that administer the cluster. They are empty if there is no user. */
     byte[] credentials(final ClientConfig config) {
         if (user == null || user.isEmpty()) {
             return new byte[0];

@@ -96,8 +96,8 @@ final class UsersCommand implements Callable<Integer> {
     }
 
     /**
-     * Checks that the roles exist. The store accepts unknown roles, which may be created later. But a mistyped one would reject all
-     * requests of its users.
+     * Checks that the roles exist. The store accepts unknown roles, which may be created later. But with a mistyped role, all requests of
+     * the user would be rejected.
      */
     private static void checkRoles(final KvRights rights, final List<String> roles) {
         for (final String role : roles) {

@@ -69,7 +69,7 @@ public final class InProcessNetwork {
         return new InProcessTransport(links, maxMessageLength);
     }
 
-    /** Interrupts the connection between two nodes in both directions. Messages in between are lost. */
+    /** Interrupts the connection between two nodes in both directions. Messages in transit are lost. */
     public void cut(final int nodeId, final int peerId) {
         wireBetween(nodeId, peerId).setCut(true);
     }

@@ -49,7 +49,7 @@ final class Wire {
         return nodeId == lowId ? fromHigh : fromLow;
     }
 
-    /** Returns the present session number, or {@link #DOWN}. */
+    /** Returns the current session number, or {@link #DOWN}. */
     int session() {
         return session;
     }
@@ -69,7 +69,7 @@ final class Wire {
         } else {
             highWakeup = wakeup;
         }
-        // A node that joins must not get messages from before, so a new session starts.
+        // A node that joins must not get older messages, so a new session starts.
         update(DOWN);
     }
 

@@ -6,8 +6,8 @@ import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Logs the connections with one member. If connections repeatedly end for the same reason, this is logged only at first. Two incompatible
- * nodes try several times per second, and their log messages could fill the disk.
+ * Logs the connections with one member. If connections repeatedly end for the same reason, only the first two losses are logged. Two
+ * incompatible nodes try several times per second, and their log messages could fill the disk.
  *
  * <p>Threading: the transport's thread.
  */

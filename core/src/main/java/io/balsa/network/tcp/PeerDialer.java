@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a connection to one member open. It resolves the address, connects, and sends a Hello. If the connection is lost, it starts again,
- * without limit.
+ * as often as necessary.
  *
  * <pre>
  *   PAUSED --> RESOLVING --> CONNECTING --> GREETING --> ESTABLISHED
@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Only the node with the higher id sends a Hello. A node that announces its address also sends Introductions while it has no connection.
- * If it has the lower id, it sends one instead of a Hello. Otherwise it sends one directly before each Hello. The member can then connect,
- * or accept the Hello. So a member that has lost its disk hears of this node with the first attempt that reaches it.
+ * If it has the lower id, it sends an Introduction instead of a Hello. Otherwise it sends an Introduction directly before each Hello. The
+ * member can then connect, or accept the Hello. So a member that has lost its disk hears of this node with the first attempt that reaches
+ * it.
  *
  * <p>Threading: the transport's thread.
  */
@@ -47,7 +48,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private static final long FIRST_ANSWER_NS = 2_000_000_000L;
     /**
      * Number of attempts to send the Hello after an Introduction. With optional TLS, only every second attempt reaches a peer without TLS.
-     * With a single attempt, these would all be Introductions.
+     * With a single Hello attempt, only the Introductions would reach such a peer.
      */
     private static final int HELLO_ATTEMPTS = 2;
 
@@ -88,7 +89,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private long limitNs;
 
     private @Nullable SocketChannel channel;
-    /** The last failure of each kind of attempt. A repeated failure is not logged again, although the two kinds alternate. */
+    /** The last failure of each kind of attempt. Keeping both avoids logging a repeated failure again when the two kinds alternate. */
     private String helloFailure = "";
 
     private String introductionFailure = "";

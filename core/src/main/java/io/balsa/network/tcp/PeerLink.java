@@ -57,7 +57,7 @@ final class PeerLink implements Consumer<SelectionKey> {
     private long incarnation;
     private long attempt;
 
-    /** Socket events have no time. They only set these flags, and the next {@link #doWork} stores the time. */
+    /** Socket events have no timestamp. They only set these flags, and the next {@link #doWork} stores the time. */
     private boolean openedSinceWork;
 
     private boolean sentSinceWork;
@@ -95,17 +95,17 @@ final class PeerLink implements Consumer<SelectionKey> {
         return channel == null ? ProtocolVersions.NONE : version;
     }
 
-    /** Returns for how long the present connection has been open, in nanoseconds. */
+    /** Returns for how long the current connection has been open, in nanoseconds. */
     long connectedForNs(final long nowNs) {
         return openedSinceWork ? 0 : nowNs - openedAtNs;
     }
 
-    /** Returns whether a connection with this attempt number is newer than the present one. */
+    /** Returns whether a connection with this attempt number is newer than the current one. */
     boolean isOlderThan(final long otherAttempt) {
         return channel == null || attempt < otherAttempt;
     }
 
-    /** Takes over a connection after its handshake. It replaces the present connection, if there is one. */
+    /** Takes over a connection after its handshake. It replaces the current connection, if there is one. */
     void open(
             final SocketChannel newChannel,
             final SelectionKey newKey,

@@ -21,7 +21,7 @@ final class ReconnectBackoff {
         this.pauseNs = minNs;
     }
 
-    /** Returns the next pause in nanoseconds, between half of the current one and all of it. */
+    /** Returns the next pause in nanoseconds, between 50% and 100% of the current pause. */
     long nextPauseNs() {
         final long current = pauseNs;
         pauseNs = current > maxNs / 2 ? maxNs : current * 2;

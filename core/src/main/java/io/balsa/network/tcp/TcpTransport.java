@@ -24,8 +24,8 @@ import org.agrona.collections.Int2ObjectHashMap;
  * Sends messages between members over TCP.
  *
  * <p>Two members share one connection for both directions. The member with the higher id opens it. A single connection has two advantages:
- * the answers also carry TCP's acknowledgements, and silence in one direction is noticed. Because a fixed side connects, the members never
- * open two connections at the same time.
+ * the answers also carry TCP's acknowledgements, and silence in one direction is noticed. Because it is always the same side that connects,
+ * the members never open two connections at the same time.
  *
  * <p>All sockets are registered with the selector that is given to the constructor. Each key has a {@code Consumer<SelectionKey>} as its
  * attachment. For each ready key, the owner of the selector must call this attachment. It must also call {@link #doWork} once per
@@ -82,8 +82,9 @@ public final class TcpTransport implements Transport {
             final TcpSettings settings,
             final NetworkCounters counters) {
         handshake = new Handshake(identity, versions);
-        // A later start has higher numbers. If the clock was set back, an old connection that still exists on the other
-        // side blocks new ones, until the other side detects its silence.
+        // A later start has higher numbers. If the clock was set back, an old connection on the other side blocks new
+        // ones. This lasts
+        // until the other side notices that the old connection is silent.
         final long firstAttempt = startMs << ATTEMPT_BITS;
         newPeer = address -> {
             final PeerLink link = new PeerLink(address.nodeId(), handshake, handler, settings, counters);

@@ -9,7 +9,7 @@ import org.agrona.concurrent.Agent;
  * If the log or a new snapshot has no room, this class deletes all snapshots except the newest. The log entries between them are then not
  * needed either.
  *
- * <p>Threading: the consensus duty cycle calls {@link #giveUp}, and the snapshot thread {@link #doWork}, which may block for the disk.
+ * <p>Threading: the consensus duty cycle calls {@link #giveUp}, and the snapshot thread {@link #doWork}, which may block on disk I/O.
  */
 final class OldSnapshots implements Agent {
     private final int nodeId;
@@ -31,7 +31,7 @@ final class OldSnapshots implements Agent {
         wakeSnapshots.run();
     }
 
-    /** Returns whether a requested deletion has not ended yet. It first reads the whole newest snapshot. */
+    /** Returns whether a requested deletion is still running. Before it deletes anything, it reads the whole newest snapshot. */
     boolean isBusy() {
         return isAsked || isWorking;
     }

@@ -37,7 +37,7 @@ final class PacedSnapshotAgent implements Agent {
         final long before = writer.writtenBytes();
         final int work = writer.doWork();
         final long written = Math.max(0, writer.writtenBytes() - before);
-        // Unused time does not count for later. So there is no burst after a pause.
+        // Unused bandwidth is not saved for later. So there is no burst after a pause.
         dueNs = nowNs + (long) (written * nsPerByte);
         return work;
     }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Parks a thread until another thread wakes it. This is for threads that rarely have work and should not use a core while they wait.
  *
  * <p>Threading: one thread waits, and any thread may call {@link #wake} after it has published work. After each wake, the waiting thread
- * checks for work at least once more. This is certain because it announces itself before it reads the signal, and the signal is set before
- * the announcement is read.
+ * checks for work at least once more. The order of the steps ensures this. The waiting thread announces its wait and then reads the signal.
+ * The other thread sets the signal and then reads the announcement.
  */
 final class ParkingIdle implements IdleStrategy {
     private static final long LONG_NS = 100_000_000L;
@@ -20,7 +20,7 @@ final class ParkingIdle implements IdleStrategy {
     private volatile boolean signalled;
     private volatile @Nullable Thread parked;
 
-    /** @param waitsForTime returns whether work can become due by time; the thread then checks every millisecond */
+    /** @param waitsForTime returns whether the thread waits for a timer; the thread then checks every millisecond */
     ParkingIdle(final BooleanSupplier waitsForTime) {
         this.waitsForTime = waitsForTime;
     }

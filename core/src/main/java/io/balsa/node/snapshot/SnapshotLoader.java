@@ -31,7 +31,7 @@ final class SnapshotLoader implements Agent {
         return "snapshot-loader";
     }
 
-    /** Returns whether a snapshot is being loaded or waits for it. */
+    /** Returns whether a snapshot is being loaded, or is waiting to be loaded. */
     boolean isBusy() {
         return apply.isAwaitingRestore();
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The last requested file stays open for some time. So it stays complete even if newer snapshots replace it.
  *
  * <p>Threading: {@link #offer} and {@link #answer} run in the consensus duty cycle, and {@link #doWork} on the snapshot thread, which may
- * block for the disk. Allocates memory only for requests.
+ * block on disk I/O. Allocates memory only for requests.
  */
 final class SnapshotReads implements Agent {
     /** Maximum number of waiting requests. Each client has only one request at a time. */
@@ -70,7 +70,7 @@ final class SnapshotReads implements Agent {
      *
      * @param index index of the snapshot
      * @param offset offset in the file in bytes
-     * @param credentials the proof that the client may request this
+     * @param credentials the credentials that the client sent
      * @return false if there is no space for the request or for its rejection
      */
     boolean offer(
@@ -92,7 +92,7 @@ final class SnapshotReads implements Agent {
         return !answers.isEmpty();
     }
 
-    /** Sends the parts that were read to the clients that may have them. Returns the number of answered requests. */
+    /** Sends the parts that were read to the clients that are allowed to read them. Returns the number of answered requests. */
     int answer(final AdministratorCheck administrators) {
         int count = 0;
         for (Answer next = answers.peek();
@@ -104,7 +104,7 @@ final class SnapshotReads implements Agent {
         return count;
     }
 
-    /** Sends a part, or the reason why the client may not have it. */
+    /** Sends a part, or the reason why the client is not allowed to read it. */
     private boolean isAnswered(final Answer answer, final AdministratorCheck administrators) {
         final Request request = answer.request();
         final String refusal = administrators.whyNot(request.connectionId(), request.credentials());

@@ -12,10 +12,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Handles clients that request a snapshot for a backup. The snapshot must include everything that was acknowledged before the request.
  *
- * <p>So each request waits like a linearizable read (dissertation, 6.4). The commit index of this node is not sufficient. A leader that was
- * replaced without noticing it, or a new leader that has not committed an entry yet, may have an index that is too low. A follower asks its
- * leader. After the read is confirmed and its index is applied, the client gets the applied index, and the node takes a snapshot. The
- * client can then request parts of the file, which {@link SnapshotReads} reads.
+ * <p>So each request waits like a linearizable read (dissertation, 6.4). The commit index of this node is not sufficient. It may be too low
+ * if this leader was replaced without noticing, or if it is a new leader that has not committed an entry yet. A follower asks its leader.
+ * After the read is confirmed and its index is applied, the client gets the applied index, and the node takes a snapshot. The client can
+ * then request parts of the file, which {@link SnapshotReads} reads.
  *
  * <p>A snapshot contains the whole state. So the state machine decides who may get it, see {@link AdministratorCheck}.
  *
@@ -48,7 +48,7 @@ public final class SnapshotRequests {
      * Adds a request.
      *
      * @param readId id of the read that was requested from the core
-     * @param credentials the proof that the client may request this
+     * @param credentials the credentials that the client sent
      * @return false if too many requests are waiting
      */
     public boolean offer(

@@ -41,13 +41,13 @@ final class SnapshotRing {
         PULL,
         /** A part and its number. */
         PART,
-        /** A part from the node is arriving, and is not complete yet. The snapshot has no meaning. */
+        /** A part from the node is arriving, and is not complete yet. The snapshot field is not used. */
         ARRIVING,
         /** The node does not have the requested snapshot. The message contains its newest one, with index 0 for none. */
         GONE,
-        /** The node that should send parts is not connected, so there will be no answer. The snapshot has no meaning. */
+        /** The node that should send parts is not connected, so there will be no answer. The snapshot field is not used. */
         AWAY,
-        /** The node has disconnected and gets no more parts. The snapshot has no meaning. */
+        /** The node has disconnected and gets no more parts. The snapshot field is not used. */
         LEFT,
         /** The newest snapshot of this node is damaged. */
         DAMAGED,

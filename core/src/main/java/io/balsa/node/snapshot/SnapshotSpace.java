@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The next snapshot is due before the log has used the space. The node assumes that a snapshot exceeds the previous one by at most
  *       the length of the log between them. Half of the space is for the entries that arrive while the snapshot is written.
- *   <li>If the log grows faster, or if other programs use the space, the log gets no new file, except its second one.
+ *   <li>If the log grows faster, or if other programs use the space, the log may not create a new file. The only exception is its second
+ *       file.
  * </ul>
  *
- * <p>Since the last snapshot, the disk may never have had room for another one of the same length. In that case, no space is reserved. The
- * space of the log entries before the last snapshot counts as free, because the node deletes them if necessary.
+ * <p>No space is reserved if the disk has never had room for a second snapshot of the same length since the last one was taken. The space
+ * of the log entries before the last snapshot counts as free, because the node deletes them if necessary.
  *
  * <p>Threading: the snapshot thread reads the free space, because some file systems are slow to report it. Any thread may call the other
  * methods.
@@ -33,7 +34,10 @@ final class SnapshotSpace implements Agent {
      * nearly full disk. Otherwise, the node would write snapshots all the time.
      */
     private static final int LEAST_PART = 4;
-    /** The space for the growth of the next snapshot is the length of the last one divided by this number, but at least one log segment. */
+    /**
+     * The next snapshot may be larger than the last one. The space reserved for this is the last snapshot's length divided by this number,
+     * but at least one log segment.
+     */
     private static final int GROWTH_PART = 8;
 
     private final SnapshotStore store;

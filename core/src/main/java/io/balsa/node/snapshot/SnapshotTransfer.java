@@ -34,11 +34,11 @@ import org.jspecify.annotations.Nullable;
  * longest partly received snapshot stays on disk. Later transfers continue it as long as the leader's log has all entries after it.
  *
  * <p>After an error of the disk, such as missing space, the node waits {@value #REST_TICKS} ticks before it informs the leader, which then
- * offers a snapshot again. It does the same if it has the snapshot but could not install it.
+ * offers a snapshot again. The node also waits like this if it has the snapshot but could not install it.
  *
- * <p>A witness requests only the first part, the head. It never names its own snapshots to other nodes.
+ * <p>A witness requests only the first part, the head. It never tells other nodes about its own snapshots.
  *
- * <p>Threading: the snapshot thread, which may block for the disk. Messages to other nodes and to the consensus thread go through a
+ * <p>Threading: the snapshot thread, which may block on disk I/O. Messages to other nodes and to the consensus thread go through a
  * {@link SnapshotRing}. Errors: a disk error ends only the current transfer. Damaged files are not sent.
  */
 final class SnapshotTransfer implements Agent {
@@ -86,7 +86,7 @@ final class SnapshotTransfer implements Agent {
     private int restTicks;
     private int unanswered;
     private long leastIndex;
-    /** Another sufficient snapshot. {@link #insteadAt} is the member that has it. */
+    /** Another snapshot whose index is high enough. {@link #insteadAt} is the member that has it. */
     private @Nullable SnapshotId instead;
 
     private int insteadAt;
@@ -160,7 +160,7 @@ final class SnapshotTransfer implements Agent {
         silentTicks++;
     }
 
-    /** Returns whether work can become due by time, because of the bandwidth or a missing answer. */
+    /** Returns whether the agent waits for a timer: for the bandwidth limit, or for an answer that may time out. */
     boolean isUnderWay() {
         return wanted != null || owedEnd != null || !sender.isIdle();
     }

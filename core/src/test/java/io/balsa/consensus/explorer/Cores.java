@@ -18,7 +18,7 @@ final class Cores {
     private record Input(int state, long event, int clock) {}
 
     /**
-     * Ignored fields. The random generator has no effect, because the election timeout is fixed. Of the tick count, only differences
+     * Ignored fields. The random generator has no effect, because the election timeout is fixed. For the tick count, only differences
      * matter.
      */
     private static final Set<String> IGNORED = Set.of("randomState", "nowTick");

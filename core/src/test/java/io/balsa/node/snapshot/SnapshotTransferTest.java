@@ -41,7 +41,7 @@ class SnapshotTransferTest {
     private final List<String> served = new ArrayList<>();
     private long nowNs;
     private int silentId;
-    /** Members that are not connected, which the node knows. */
+    /** Members that the node knows to be disconnected. */
     private int awayId;
 
     /** Number of members that were never started. Their ids follow those of the others. */
@@ -429,7 +429,9 @@ class SnapshotTransferTest {
         assertThat(peer(3).ends).containsExactly("RECEIVED 120");
     }
 
-    /** The network stalls in the middle of a part, or brings the parts of a member that was asked earlier. New requests would clog it. */
+    /**
+     * The network stalls in the middle of a part, or brings the parts of a member that was asked earlier. New requests would overload it.
+     */
     @Test
     void shouldAskNoOtherMemberWhilePartsAreOnTheirWay() throws IOException {
         silentId = 1;

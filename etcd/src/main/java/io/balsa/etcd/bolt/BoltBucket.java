@@ -91,7 +91,7 @@ public final class BoltBucket {
         while (first < children.size()) {
             int end = first;
             int pageLength = BoltFile.PAGE_HEADER_LENGTH;
-            // A branch with one child would add a level without need.
+            // A branch with one child would add an unnecessary level.
             while (end < children.size()
                     && (end < first + 2
                             || pageLength + ELEMENT_LENGTH + children.get(end).firstKey.length

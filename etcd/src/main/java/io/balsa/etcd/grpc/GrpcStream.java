@@ -78,12 +78,12 @@ public final class GrpcStream {
     /** Also counts the answers that are on their way to the thread of the connection. */
     private final AtomicLong unsentBytes = new AtomicLong();
 
-    /** Flow-control window of this stream in bytes, without the initial window. */
+    /** Flow-control window of this stream in bytes, not counting the initial window. */
     private final AtomicLong addedWindowBytes = new AtomicLong();
 
     private boolean isStarted;
 
-    /** Number of sweeps since the stream last made progress. Only sweeps with a shortage of memory are counted. */
+    /** Number of sweeps since the stream last made progress. Only sweeps during a memory shortage are counted. */
     private int stillSweeps;
 
     private boolean isLongWaitExpected;
@@ -137,8 +137,8 @@ public final class GrpcStream {
     }
 
     /**
-     * Declares that the call may last for an unlimited time, and does not keep a long request in memory. It then ends at the deadline of its client.
-     * Other calls end soon anyway, and save the cost of a timer. Call it at most once, on the thread of the connection.
+     * Declares that the call may last for an unlimited time, and does not keep a long request in memory. Such a call ends at the deadline
+     * of its client. Other calls end soon anyway, so they need no timer. Call this method at most once, on the thread of the connection.
      *
      * @throws io.grpc.StatusRuntimeException if the deadline is malformed
      */

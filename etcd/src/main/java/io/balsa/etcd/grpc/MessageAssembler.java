@@ -22,8 +22,8 @@ final class MessageAssembler {
     private int messageBytes;
 
     /**
-     * Memory that is counted for the latest request, if it did not come in one frame. It stays counted until the next one or the end of the
-     * call, because the node has it in memory until it answers. For calls that wait, see {@link #age}.
+     * Memory that is counted for the latest request, if it did not come in one frame. It stays counted until the next request or the end of
+     * the call, because the node keeps the request in memory until it answers. For calls that wait, see {@link #age}.
      */
     private int countedBytes;
 
@@ -94,7 +94,7 @@ final class MessageAssembler {
         messageBytes = 0;
     }
 
-    /** Grows the buffer only as the bytes arrive, so that a client cannot exhaust it by sending only a length. */
+    /** Grows the buffer only as the bytes arrive, so that a client cannot use up the memory by sending only a length. */
     private void grow(final int capacity, final boolean isCounted) {
         if (isCounted) {
             if (server.requests.isFull()) {

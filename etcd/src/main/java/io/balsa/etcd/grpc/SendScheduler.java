@@ -57,7 +57,7 @@ final class SendScheduler implements Runnable {
         schedule();
     }
 
-    /** Sends after the tasks that the thread already has, so that their frames share a write. */
+    /** Sends after the tasks that are already queued on the thread, so that their frames share a write. */
     void schedule() {
         if (!isScheduled) {
             isScheduled = true;

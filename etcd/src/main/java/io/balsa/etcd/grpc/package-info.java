@@ -12,7 +12,8 @@
  *     GrpcTimeout      its deadline
  * </pre>
  *
- * <p>A general library for gRPC needs several times the processor time for a request, and the JVM needs much longer to compile it.
+ * <p>A general gRPC library needs several times more processor time per request. The JIT compiler also needs much longer to compile such a
+ * library.
  */
 @NullMarked
 package io.balsa.etcd.grpc;

@@ -28,7 +28,7 @@ final class MessageField {
 
     private final MethodHandle getter;
 
-    /** Set at its first use, because a message can contain messages of its own type. Threads may set it twice. */
+    /** Set at its first use, because a message can contain messages of its own type. Two threads may both set it, which is harmless. */
     private @Nullable MessageType<?> messageType;
 
     /** @param position position of the component, starting at 1 */

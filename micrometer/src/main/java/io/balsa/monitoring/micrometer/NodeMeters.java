@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The names have dots, and the unit is separate: {@code balsa_state_age_seconds} becomes {@code balsa.state.age} in seconds. A registry for
  * Prometheus restores the original name. Each meter has the id of its node as the tag {@code node_id}.
  *
- * <p>Micrometer cannot take over a histogram. For {@code balsa_commit_seconds}, there is a timer {@code balsa.commit} with count and sum, and
- * gauges {@code balsa.commit.histogram} with the number of times up to each limit. As usual, the tag {@code le} contains the limit in seconds.
+ * <p>Micrometer cannot import an existing histogram. For {@code balsa_commit_seconds}, there is a timer {@code balsa.commit} with count and
+ * sum, and gauges {@code balsa.commit.histogram} with the cumulative count for each bucket. As usual, the tag {@code le} contains the limit
+ * in seconds.
  *
  * <p>Threading: any thread. Ownership: the registry refers to the node until its meters are removed.
  */

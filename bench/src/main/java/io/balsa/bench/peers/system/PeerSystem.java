@@ -29,8 +29,8 @@ public interface PeerSystem {
     List<String> nodeCommand(PeerSetup setup, int node);
 
     /**
-     * Opens a client and waits until a leader accepts its commands. Many clients may be open at the same time. Threading: any thread, also
-     * several at the same time.
+     * Opens a client and waits until a leader accepts its commands. Many clients may be open at the same time. Threading: any thread;
+     * several threads may call this at the same time.
      *
      * @param commandBytes size of each command, at least 16
      * @throws IllegalStateException if it finds no leader within {@link PeerSetup#CONNECT_TIMEOUT}

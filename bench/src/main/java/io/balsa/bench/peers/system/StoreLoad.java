@@ -18,7 +18,10 @@ public record StoreLoad(Kind kind, int keys, int count) {
         /** Each request reads a range of keys, linearizably. */
         RANGE,
 
-        /** Like {@link #PUT}, but the keys are divided among watchers. A put is complete when its watcher has the event, too. */
+        /**
+         * Like {@link #PUT}, but the keys are divided among watchers. A put is complete when it is answered and its watcher has received
+         * the event.
+         */
         WATCH,
 
         /** All nodes are killed and start again. */

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several clients on one thread. They send the commands in turn. While none has an answer, the thread sleeps for short times.
+ * Several clients on one thread. They send the commands in turn. While no client has an answer, the thread sleeps for short periods.
  *
  * <p>Threading: see {@link CommandPort}.
  */
@@ -48,7 +48,7 @@ final class ClientGroup implements CommandPort, CommandPort.AnswerHandler {
         }
     }
 
-    /** Does nothing, because {@link #poll} sleeps only for short times. */
+    /** Does nothing, because {@link #poll} sleeps only for short periods. */
     @Override
     public void wakeup() {}
 

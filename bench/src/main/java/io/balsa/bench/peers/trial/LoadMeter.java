@@ -100,7 +100,7 @@ final class LoadMeter {
         }
     }
 
-    /** Divides the load between threads, and the clients as well. If it is too small for all of them, some have none. */
+    /** Divides the load and the clients among the threads. If the load is too small, some threads get no load. */
     private static LoadGenerator generator(
             final PeerLoad load, final List<PeerClient> clients, final LoadWindow window, final List<Pacer> pacers) {
         final List<LoadGenerator> parts = new ArrayList<>();

@@ -23,7 +23,8 @@ final class OpenClients implements AutoCloseable {
     /**
      * Connects all clients of a setup.
      *
-     * @throws IllegalStateException if one finds no leader; the trial must then end its process, because others may still connect
+     * @throws IllegalStateException if a client finds no leader. The trial must then end its process, because other clients may still be
+     *     connecting
      * @throws InterruptedException if the thread is interrupted
      */
     OpenClients(final PeerSystem system, final PeerSetup setup, final int commandBytes) throws InterruptedException {

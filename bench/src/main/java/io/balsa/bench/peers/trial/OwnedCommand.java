@@ -14,7 +14,7 @@ public final class OwnedCommand {
 
     private OwnedCommand() {}
 
-    /** Returns the command with this binding. The process id is still that of the command. */
+    /** Returns the command with this binding. The command keeps its process id. */
     public static List<String> of(final List<String> command) {
         final List<String> owned = new ArrayList<>();
         if (Files.isExecutable(SETPRIV)) {

@@ -26,7 +26,7 @@ final class StoreMeter {
     }
 
     /**
-     * Fills the store, and runs all loads. Those that kill nodes are last.
+     * Fills the store, and runs all loads. Loads that kill nodes run last.
      *
      * @throws IOException if a node cannot be started, or a file cannot be written
      * @throws InterruptedException if the thread is interrupted
@@ -54,7 +54,7 @@ final class StoreMeter {
         }
     }
 
-    /** Uses a new cluster. Otherwise, the system that was faster before would have more history to keep and to recover. */
+    /** Uses a new cluster. Otherwise, the system that was faster in the earlier loads would have more history to keep and to recover. */
     private LoadFigures recover(final PeerSetup setup, final PeerLoad load) throws IOException {
         final Path logs = output.resolve("nodes");
         nodes.killAll();

@@ -20,7 +20,7 @@ final class MachineFacts {
 
     private MachineFacts() {}
 
-    /** Returns the end of a sentence. */
+    /** Returns the facts as the end of a sentence. */
     static String sentence(final PeersRecord run, final Environment environment) {
         return "%s, %d cores, %s%s; %s."
                 .formatted(

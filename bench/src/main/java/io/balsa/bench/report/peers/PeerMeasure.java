@@ -30,8 +30,8 @@ enum PeerMeasure {
     }
 
     /**
-     * Returns the figures that are meaningful for a load. The throughput of an open loop is given, and with one outstanding command it
-     * follows from the latency.
+     * Returns the figures that are meaningful for a load. Throughput is left out for an open loop, which has a fixed rate. It is also left
+     * out for one outstanding command, where it follows from the latency.
      */
     static List<PeerMeasure> of(final PeerLoad load) {
         if (load.store() != null) {

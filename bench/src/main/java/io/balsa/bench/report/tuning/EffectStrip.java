@@ -5,7 +5,7 @@ import io.balsa.compare.report.comparison.Svg;
 import io.balsa.compare.report.comparison.Words;
 import io.balsa.compare.verdict.Estimate;
 
-/** Draws changes of costs on a common axis, each over the range that noise alone could cause. Further left is better. */
+/** Draws changes of costs on a common axis, each on top of a band that shows the range of the noise. Further left is better. */
 final class EffectStrip {
     private static final int ROW = 22;
     private static final int AXIS = 18;

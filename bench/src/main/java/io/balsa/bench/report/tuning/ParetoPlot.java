@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws two figures of all candidates. The line connects the candidates that no other one beats in both figures. Filled marks are those
- * that no other candidate beats in all three figures. The profile and the winner are labelled.
+ * Draws two figures of all candidates. The line connects the candidates that no other one beats in both figures. A filled mark is a
+ * candidate that no other beats in all three figures. The profile and the winner are labelled.
  */
 final class ParetoPlot {
     private static final int HEIGHT = 260;
@@ -79,7 +79,7 @@ final class ParetoPlot {
         return svg;
     }
 
-    /** Draws the line through the best points. Along it, one figure improves only if the other gets worse. */
+    /** Draws the line through the best points. Along this line, one figure improves only if the other gets worse. */
     private void front(final Svg svg) {
         final List<Point> candidates = points.candidates();
         final boolean[] isOn = ParetoFront.of(candidates.stream()

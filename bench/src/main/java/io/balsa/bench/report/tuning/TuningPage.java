@@ -210,7 +210,10 @@ public final class TuningPage {
         return html.append("</tbody></table>\n").toString();
     }
 
-    /** Renders the settings. A value that both have is shown once. A difference is marked by a sign and not only by colour. */
+    /**
+     * Renders the settings. A value that is equal before and after the search is shown once. A difference is marked by a sign and not only
+     * by colour.
+     */
     private String settings() {
         final Map<String, String> before = named(tuning.before());
         final Map<String, String> after = named(tuning.after());

@@ -98,7 +98,7 @@ final class TuningTables {
         return table;
     }
 
-    /** Returns the effects, the best first. */
+    /** Returns the effects, sorted from best to worst. */
     List<Effect> effects() {
         return tuning.effects().stream()
                 .sorted(Comparator.comparingDouble(Effect::objective))

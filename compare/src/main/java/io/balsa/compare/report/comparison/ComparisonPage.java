@@ -120,7 +120,7 @@ public final class ComparisonPage {
     }
 
     /**
-     * Renders a table of both environments. A fact that is equal in both arms appears once. A different one is marked with a sign and a
+     * Renders a table of both environments. A fact that is equal in both arms appears once. A fact that differs is marked with a sign and a
      * colour.
      */
     private static String environments(final ComparisonTables tables) {

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import org.apache.commons.statistics.descriptive.Median;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the charts of a benchmark that the page's script draws. They have many lines, or span the whole comparison. */
+/**
+ * Creates the data for a benchmark's charts, which the page's script draws. These are the charts that have many lines, or span the whole
+ * comparison.
+ */
 final class ForkCharts {
     private static final String COLOR_A = "--s0";
     private static final String COLOR_B = "--s1";

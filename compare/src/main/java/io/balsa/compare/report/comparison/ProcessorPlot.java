@@ -8,8 +8,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
- * Draws processor time against wall time, one point per fork. A fork that computes all the time is on the diagonal. One that waited, or was
- * delayed by another process, is to the right of it.
+ * Draws processor time against wall time, one point per fork. A fork that computes all the time is on the diagonal. A fork that waited, or
+ * was delayed by another process, is to the right of the diagonal.
  */
 final class ProcessorPlot {
     private static final int HEIGHT = 300;

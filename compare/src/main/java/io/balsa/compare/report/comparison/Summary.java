@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Summarises a comparison in a few lines.
  *
  * @param standing the overall result
- * @param answer answers whether B is slower; starts a sentence
+ * @param answer the answer to whether B is slower, as the start of a sentence
  * @param counts number of verdicts by outcome, in words
  * @param worst the most important benchmark, in words
  * @param next what the user should do, one step per line; never empty

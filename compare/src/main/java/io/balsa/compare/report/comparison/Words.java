@@ -72,7 +72,7 @@ public final class Words {
         return bytes(change.bytesA()) + " to " + bytes(change.bytesB());
     }
 
-    /** Returns a problem without its details. */
+    /** Returns the text of a problem without its details. */
     static String gist(final String problem) {
         return problem.split(",", 2)[0];
     }

@@ -21,12 +21,12 @@ public final class HistoryTables {
 
     private static final String NONE = "-";
 
-    /** A change by more than this factor is shown as a difference. */
+    /** A change by more than this factor is shown as an absolute difference. */
     private static final double MOST = Math.log(100);
 
     private HistoryTables() {}
 
-    /** Returns a table with one row per measurement. It contains the change from the one before, and marks each new level. */
+    /** Returns a table with one row per measurement. It shows the change from the previous measurement, and marks each new level. */
     public static Table points(final MetricHistory history) {
         final Table table = new Table(
                 title(history), "<commit", "<committed", "value", "spread", "n", "change", "<level", "<subject");
@@ -67,7 +67,7 @@ public final class HistoryTables {
         return table;
     }
 
-    /** Returns the changes of level as text, or a text that there are none. */
+    /** Returns the changes of level as text, or a note that there are none. */
     public static String changesInWords(final List<MetricHistory> histories) {
         final Table changes = changes(histories);
         return changes.rows().isEmpty() ? changes.title() + "\n  " + NO_CHANGE + "\n" : TextTables.render(changes);

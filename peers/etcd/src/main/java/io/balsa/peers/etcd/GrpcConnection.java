@@ -16,7 +16,7 @@ import java.util.List;
  * A minimal client for gRPC over HTTP/2 (RFC 9113). It supports one call at a time, always of the same method, and one stream of watches. A
  * library would need more processor time than the servers, which share the machine with it.
  *
- * <p>Requests must be shorter than a frame. With one of them at a time, the window of the server is never used up.
+ * <p>Requests must be shorter than a frame. With one request at a time, the server's flow-control window is never used up.
  *
  * <p>Threading: one thread.
  */
@@ -192,7 +192,7 @@ final class GrpcConnection implements AutoCloseable {
         }
     }
 
-    /** Adds bytes to the start of a message, and hands out all messages that are complete. Returns the start of the next one. */
+    /** Adds bytes to the start of a message, and delivers all complete messages. Returns the start of the next one. */
     private ByteBuffer collect(final ByteBuffer start, final ByteBuffer payload, final int id) throws IOException {
         final ByteBuffer all = start.remaining() >= payload.remaining()
                 ? start

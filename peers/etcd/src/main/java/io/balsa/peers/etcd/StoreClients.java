@@ -29,7 +29,7 @@ final class StoreClients implements PeerClient {
     private final List<Client> clients = new ArrayList<>();
     private final Queue<Client> idle = new ArrayDeque<>();
 
-    /** Tags of puts that have either their answer or their event. */
+    /** Tags of puts that have received their answer or their event, but not both. */
     private final Set<Long> halfDone = new HashSet<>();
 
     private int createdWatchers;
