@@ -119,7 +119,8 @@ final class ForkSession {
             if (runner.hasHung()) {
                 throw new IOException("a fork hangs, so the following ones would hang, too: benchmark="
                         + contest.plan().key()
-                        + "; the failure above shows its last output; repair the benchmark, or leave it out");
+                        + "; the failure above shows where; repair the benchmark or leave it out, or choose longer"
+                        + " iterations if it is only slow");
             }
         }
         if (block == 0 && failures == run) {

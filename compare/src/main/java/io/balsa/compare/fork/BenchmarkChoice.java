@@ -35,7 +35,7 @@ public final class BenchmarkChoice {
      * Returns the plans of all benchmarks that match.
      *
      * @param effort length of each fork
-     * @throws IllegalArgumentException if no benchmark matches; the message contains similar names
+     * @throws IllegalArgumentException if no benchmark matches, with similar names in the message; or if a parameter has no values
      */
     public List<ForkPlan> find(final String wanted, final ForkEffort effort) {
         final Matcher parts = WANTED.matcher(wanted.strip());
@@ -114,6 +114,10 @@ public final class BenchmarkChoice {
                 benchmark.parameters().entrySet()) {
             final String name = parameter.getKey();
             final List<String> values = held.containsKey(name) ? List.of(held.get(name)) : parameter.getValue();
+            if (values.isEmpty()) {
+                throw new IllegalArgumentException("a parameter has no values: benchmark=" + benchmark.name()
+                        + ", parameter=" + name + "; add one to the name of the benchmark: {" + name + "=VALUE}");
+            }
             final List<Map<String, String>> more = new ArrayList<>();
             for (final Map<String, String> combination : combinations) {
                 for (final String value : values) {

@@ -51,11 +51,9 @@ final class ForkCommand {
                 "-Djmh.ignoreLock=true",
                 "-cp",
                 classPath(arm),
-                "org.openjdk.jmh.Main",
-                "(^|\\.)" + Pattern.quote(plan.benchmark()) + "$"));
-        for (final Map.Entry<String, String> parameter : plan.parameters().entrySet()) {
-            command.addAll(List.of("-p", parameter.getKey() + "=" + parameter.getValue()));
-        }
+                ForkMain.class.getName()));
+        plan.parameters().forEach((name, value) -> command.add(name + "=" + value));
+        command.addAll(List.of(ForkMain.OPTIONS, "(^|\\.)" + Pattern.quote(plan.benchmark()) + "$"));
         command.addAll(List.of("-f", "0", "-bm", plan.mode().jmhName(), "-tu", "ns", "-foe", "true"));
         command.addAll(List.of("-wi", "" + plan.warmupIterations(), "-w", plan.iterationMs() + "ms"));
         command.addAll(List.of("-i", "" + plan.iterations(), "-r", plan.iterationMs() + "ms"));

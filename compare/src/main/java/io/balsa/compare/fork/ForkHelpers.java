@@ -14,7 +14,12 @@ import java.util.jar.JarOutputStream;
  */
 public final class ForkHelpers {
     private static final List<Class<?>> CLASSES = List.of(
-            ArmListing.class, BenchmarkLister.class, JmhBenchmark.class, PressureProfiler.class, TurnProfiler.class);
+            ArmListing.class,
+            BenchmarkLister.class,
+            ForkMain.class,
+            JmhBenchmark.class,
+            PressureProfiler.class,
+            TurnProfiler.class);
 
     private ForkHelpers() {}
 

@@ -28,6 +28,7 @@ public final class ForkRunner {
     private static final int PATIENCE = 10;
 
     private static final Duration MORE_PATIENCE = Duration.ofMinutes(1);
+    private static final int STOP_SECONDS = 15;
     private static final int TOLD_LINES = 12;
     private static final double MS_PER_SECOND = 1e3;
     private static final double NS_PER_SECOND = 1e9;
@@ -122,16 +123,19 @@ public final class ForkRunner {
                 processes.add(start(contest, number, turns.seat(number), profilers));
             }
             final int patienceMs = patienceMs(contest.plan());
-            String hanging = null;
             try {
                 turns.call(processes, patienceMs);
-            } catch (final IOException e) {
-                hanging = e.getMessage();
-                hung = true;
-                processes.forEach(Process::destroyForcibly);
-            }
-            for (int number = 0; number < processes.size(); number++) {
-                failures.add(failure(processes.get(number), hanging, patienceMs, log(number)));
+                for (int number = 0; number < processes.size(); number++) {
+                    failures.add(failure(processes.get(number), patienceMs, log(number)));
+                }
+            } catch (final Turns.SilentForkException e) {
+                final String cause = hanging(processes.get(e.number()), e.getMessage(), patienceMs, log(e.number()));
+                final String other = "the fork was stopped because another one hangs: arm="
+                        + contest.arms().get(e.number()).name();
+                for (int number = 0; number < processes.size(); number++) {
+                    failures.add(number == e.number() ? cause : other);
+                    stop(processes.get(number));
+                }
             }
         } finally {
             processes.forEach(Process::destroyForcibly);
@@ -183,23 +187,37 @@ public final class ForkRunner {
         return (int) (MS_PER_SECOND * PATIENCE * plan.seconds() + morePatience.toMillis());
     }
 
-    private @Nullable String failure(
-            final Process process, final @Nullable String hanging, final int patienceMs, final Path log)
+    private @Nullable String failure(final Process process, final int patienceMs, final Path log)
             throws IOException, InterruptedException {
-        if (!process.waitFor(hung ? 0 : patienceMs, TimeUnit.MILLISECONDS) && hanging == null) {
-            hung = true;
-            return "the fork did not end: ms=" + patienceMs + ", " + tail(log);
-        }
-        if (hanging != null) {
-            return hanging + ": ms=" + patienceMs + ", " + tail(log);
+        if (!process.waitFor(hung ? 0 : patienceMs, TimeUnit.MILLISECONDS)) {
+            return hanging(process, "the fork did not end", patienceMs, log);
         }
         return process.exitValue() == 0 ? null : "the fork ended with " + process.exitValue() + ": " + tail(log);
+    }
+
+    /** Stops a fork that hangs, and returns its failure: where its benchmark was, or else its last output. */
+    private String hanging(final Process process, final @Nullable String what, final int patienceMs, final Path log)
+            throws IOException, InterruptedException {
+        hung = true;
+        stop(process);
+        final String places = ForeignText.lines(log).stream()
+                .filter(line -> line.startsWith(ForkMain.PLACE))
+                .map(line -> line.substring(ForkMain.PLACE.length()))
+                .distinct()
+                .collect(Collectors.joining(" | "));
+        return what + ": ms=" + patienceMs + ", " + (places.isEmpty() ? tail(log) : "at=" + places);
+    }
+
+    /** Lets a fork run its shutdown hooks, which may delete its files. The caller kills it afterwards. */
+    private static void stop(final Process process) throws InterruptedException {
+        process.destroy();
+        process.waitFor(STOP_SECONDS, TimeUnit.SECONDS);
     }
 
     private static String tail(final Path log) throws IOException {
         final List<String> lines = ForeignText.lines(log).stream()
                 .map(String::strip)
-                .filter(line -> !line.isEmpty() && !line.startsWith("at "))
+                .filter(line -> !line.isEmpty() && !line.startsWith("at ") && !line.startsWith(ForkMain.PLACE))
                 .toList();
         // JMH prints an exception after this mark. Without the mark, the last lines are the most useful ones.
         final long before =

@@ -28,8 +28,27 @@ import org.jspecify.annotations.Nullable;
 final class Turns implements AutoCloseable {
     private static final int LOOK_MS = 50;
 
+    /** A fork sent nothing for too long. */
+    static final class SilentForkException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private final int number;
+
+        private SilentForkException(final int number, final String message) {
+            super(message);
+            this.number = number;
+        }
+
+        /** Returns the number of the fork. */
+        int number() {
+            return number;
+        }
+    }
+
+    private record Seat(int number, Socket socket) {}
+
     private final ServerSocket server;
-    private final FairOrder<Socket> order;
+    private final FairOrder<Seat> order;
 
     /**
      * Opens a port for the forks, on the loopback interface only.
@@ -56,39 +75,39 @@ final class Turns implements AutoCloseable {
      *
      * @param forks the processes, in the order of their numbers
      * @param patienceMs maximum time without a message from a fork; after that, this method fails
-     * @throws IOException if a fork sent nothing for that time
+     * @throws SilentForkException if a fork sent nothing for that time
      */
     void call(final List<Process> forks, final int patienceMs) throws IOException {
-        final List<Socket> waiting = seated(forks, patienceMs);
+        final List<Seat> waiting = seated(forks, patienceMs);
         try {
             while (!waiting.isEmpty()) {
                 round(waiting);
             }
         } finally {
-            for (final Socket fork : waiting) {
-                fork.close();
+            for (final Seat fork : waiting) {
+                fork.socket().close();
             }
         }
     }
 
-    private void round(final List<Socket> waiting) throws IOException {
-        for (final Socket fork : List.copyOf(waiting)) {
+    private void round(final List<Seat> waiting) throws IOException {
+        for (final Seat fork : List.copyOf(waiting)) {
             endUnless(TurnProfiler.READY, fork, waiting);
         }
-        for (final Socket fork : order.next(waiting)) {
+        for (final Seat fork : order.next(waiting)) {
             tell(TurnProfiler.GO, fork);
             endUnless(TurnProfiler.DONE, fork, waiting);
         }
         // Only now may the forks continue. Otherwise their work between iterations would disturb the others'
         // iterations.
-        for (final Socket fork : waiting) {
+        for (final Seat fork : waiting) {
             tell(TurnProfiler.ROUND_OVER, fork);
         }
     }
 
-    private static void tell(final int what, final Socket fork) {
+    private static void tell(final int what, final Seat fork) {
         try {
-            fork.getOutputStream().write(what);
+            fork.socket().getOutputStream().write(what);
         } catch (final IOException e) {
             // The fork has ended. The next read detects this.
             return;
@@ -96,19 +115,18 @@ final class Turns implements AutoCloseable {
     }
 
     /** Reads the next message of a fork. If it is not the expected one, the fork has ended and is removed. */
-    private static void endUnless(final int expected, final Socket fork, final List<Socket> waiting)
-            throws IOException {
+    private static void endUnless(final int expected, final Seat fork, final List<Seat> waiting) throws IOException {
         if (heard(fork) != expected) {
             waiting.remove(fork);
-            fork.close();
+            fork.socket().close();
         }
     }
 
-    private static int heard(final Socket fork) throws IOException {
+    private static int heard(final Seat fork) throws IOException {
         try {
-            return fork.getInputStream().read();
+            return fork.socket().getInputStream().read();
         } catch (final SocketTimeoutException e) {
-            throw new IOException("a fork made no progress in its iterations", e);
+            throw new SilentForkException(fork.number(), "the fork made no progress");
         } catch (final IOException e) {
             // The fork ended without a message.
             return -1;
@@ -116,17 +134,17 @@ final class Turns implements AutoCloseable {
     }
 
     /** Waits until every fork has connected or ended. */
-    private List<Socket> seated(final List<Process> forks, final int patienceMs) throws IOException {
-        final @Nullable Socket[] seats = new Socket[forks.size()];
+    private List<Seat> seated(final List<Process> forks, final int patienceMs) throws IOException {
+        final @Nullable Seat[] seats = new Seat[forks.size()];
         final long startNs = System.nanoTime();
-        while (isAnyMissing(forks, seats)) {
+        for (int missing = firstMissing(forks, seats); missing >= 0; missing = firstMissing(forks, seats)) {
             if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(patienceMs)) {
-                for (final Socket seat : seats) {
+                for (final Seat seat : seats) {
                     if (seat != null) {
-                        seat.close();
+                        seat.socket().close();
                     }
                 }
-                throw new IOException("a fork is running but never began its first iteration");
+                throw new SilentForkException(missing, "the fork never began its first iteration");
             }
             try {
                 final Socket fork = server.accept();
@@ -137,7 +155,7 @@ final class Turns implements AutoCloseable {
                     fork.close(); // The fork died immediately, or this is another program.
                     continue;
                 }
-                seats[seat] = fork;
+                seats[seat] = new Seat(seat, fork);
             } catch (final SocketTimeoutException e) {
                 continue;
             }
@@ -148,13 +166,14 @@ final class Turns implements AutoCloseable {
                 .toList());
     }
 
-    private static boolean isAnyMissing(final List<Process> forks, final @Nullable Socket[] seats) {
+    /** Returns the number of a fork that runs but has not connected; -1 if there is none. */
+    private static int firstMissing(final List<Process> forks, final @Nullable Seat[] seats) {
         for (int i = 0; i < seats.length; i++) {
             if (seats[i] == null && forks.get(i).isAlive()) {
-                return true;
+                return i;
             }
         }
-        return false;
+        return -1;
     }
 
     @Override

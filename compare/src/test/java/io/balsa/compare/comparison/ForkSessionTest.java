@@ -2,6 +2,7 @@ package io.balsa.compare.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
@@ -10,6 +11,7 @@ import io.balsa.compare.fork.ForkSchedule;
 import io.balsa.compare.fork.ForkSchedule.Contest;
 import io.balsa.compare.platform.Progress;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +26,7 @@ class ForkSessionTest {
 
     /** A fork that hangs takes ten times its planned duration, so later ones must not run. */
     @Test
-    void shouldStopAfterTheFirstForksThatHang() {
+    void shouldStopAndNameTheArmAndThePlaceWhenAForkHangs() throws IOException {
         final ForkPlan plan = ForkPlan.parse("TurnsBenchmark.add", 1, 1, 10);
         final Contest contest =
                 new Contest(plan, List.of(arm("A", "-Dturns.hangs=false"), arm("B", "-Dturns.hangs=true")));
@@ -39,6 +41,14 @@ class ForkSessionTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("a fork hangs, so the following ones would hang, too: benchmark=" + plan.key());
         assertThat(session.forks()).hasSize(2).allMatch(fork -> fork.failure() != null);
+        final Path notes = directory.resolve("notes.txt");
+        assumeTrue(
+                Files.exists(notes) && Files.readAllLines(notes).contains("B begin"),
+                "this machine was too slow to start the forks in time");
+        assertThat(session.forks().get(0).failure()).isEqualTo("the fork was stopped because another one hangs: arm=B");
+        assertThat(session.forks().get(1).failure())
+                .startsWith("the fork made no progress")
+                .contains("TurnsBenchmark.add(TurnsBenchmark.java:");
     }
 
     private Arm arm(final String name, final String flag) {

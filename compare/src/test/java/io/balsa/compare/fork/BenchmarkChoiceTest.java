@@ -42,6 +42,17 @@ class BenchmarkChoiceTest {
     }
 
     @Test
+    void shouldNameAParameterWhenItHasNoValues() {
+        final BenchmarkChoice open = new BenchmarkChoice(List.of(benchmark("a.Zip.read", Map.of("file", List.of()))));
+        final ForkEffort effort = new ForkEffort(1, 1, 1);
+
+        assertThatThrownBy(() -> open.find("Zip", effort))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("a parameter has no values: benchmark=a.Zip.read, parameter=file");
+        assertThat(open.find("Zip{file=x}", effort)).hasSize(1);
+    }
+
+    @Test
     void shouldSearchInFullNamesWhenGivenAPattern() {
         assertThat(find("log.*All|json")).containsExactly("LogBenchmark.appendAll", "json.Parser.parse");
         assertThat(find("")).hasSize(7);

@@ -2,11 +2,13 @@ package io.balsa.compare.fork;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.compare.fork.ForkPlan.Mode;
 import io.balsa.compare.fork.ForkSchedule.Contest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +40,26 @@ class ForkRunnerTest {
         new ForkRunner(CLASSES, directory).run(new Contest(plan, List.of(arm("A"))), 0, 0);
 
         assertThat(Files.readAllLines(directory.resolve("notes.txt"))).contains("A asked");
+    }
+
+    @Test
+    void shouldPassAParameterWhenItContainsAComma() throws Exception {
+        final ForkPlan plan =
+                new ForkEffort(WARMUP, MEASURED, 20).plan("TurnsBenchmark.echo", Map.of("text", "a,b=c"), Mode.AVERAGE);
+
+        final List<ForkRecord> records =
+                new ForkRunner(CLASSES, directory).run(new Contest(plan, List.of(arm("A"))), 0, 0);
+
+        assertThat(records.get(0).failure()).isNull();
+        assertThat(Files.readAllLines(directory.resolve("notes.txt"))).contains("A [a,b=c]");
+    }
+
+    @Test
+    void shouldEndAForkWhenItsBenchmarkLeavesAThreadRunning() throws Exception {
+        final List<ForkRecord> records = run(arm("A", "-Dturns.strays=true"));
+
+        assertThat(records.get(0).failure()).isNull();
+        assertThat(records.get(0).iterations()).hasSize(MEASURED);
     }
 
     @Test

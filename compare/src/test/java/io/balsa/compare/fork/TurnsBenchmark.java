@@ -13,6 +13,7 @@ import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
@@ -20,7 +21,7 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /**
  * A benchmark that writes the start and the end of its iterations, and the end of its JVM, to the file of {@code -Dturns.notes}. It throws
- * with {@code -Dturns.fails=true}, and hangs with {@code -Dturns.hangs=true}.
+ * with {@code -Dturns.fails=true}, and hangs with {@code -Dturns.hangs=true}. With {@code -Dturns.strays=true}, it leaves a thread running.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -38,6 +39,11 @@ public class TurnsBenchmark {
                 throw new UncheckedIOException(e);
             }
         }));
+        if (Boolean.getBoolean("turns.strays")) {
+            final Thread stray = new Thread(TurnsBenchmark::hang);
+            stray.setDaemon(false);
+            stray.start();
+        }
     }
 
     /** Writes a line when an iteration starts. */
@@ -62,6 +68,28 @@ public class TurnsBenchmark {
         return ++value;
     }
 
+    /** A parameter with characters that have a meaning in JMH's command line. */
+    @State(Scope.Thread)
+    public static class Text {
+        @Param({"a,b=c", ""})
+        public String text;
+    }
+
+    /** Writes the value of its parameter. */
+    @Benchmark
+    public long echo(final Text given) throws IOException {
+        if (value == 0) {
+            note("[" + given.text + "]");
+        }
+        return ++value;
+    }
+
+    private static void hang() {
+        while (true) {
+            LockSupport.park();
+        }
+    }
+
     private static void note(final String what) throws IOException {
         final Path notes = Path.of(System.getProperty("turns.notes"));
         final String name = System.getProperty("turns.name");
@@ -73,8 +101,8 @@ public class TurnsBenchmark {
         if (Boolean.getBoolean("turns.fails")) {
             throw new IllegalStateException("as it was told to");
         }
-        while (Boolean.getBoolean("turns.hangs")) {
-            LockSupport.park();
+        if (Boolean.getBoolean("turns.hangs")) {
+            hang();
         }
         return value++;
     }

@@ -15,8 +15,8 @@ class TurnsTest {
         final Process silent = new ProcessBuilder("cat").start();
         try (Turns turns = new Turns(new Random(1))) {
             assertThatThrownBy(() -> turns.call(List.of(silent), 200))
-                    .isInstanceOf(IOException.class)
-                    .hasMessage("a fork is running but never began its first iteration");
+                    .isInstanceOf(Turns.SilentForkException.class)
+                    .hasMessage("the fork never began its first iteration");
         } finally {
             silent.destroyForcibly();
         }

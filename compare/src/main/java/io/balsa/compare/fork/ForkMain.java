@@ -1,0 +1,87 @@
+package io.balsa.compare.fork;
+
+import java.util.Arrays;
+import java.util.List;
+import org.openjdk.jmh.runner.NoBenchmarksException;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
+import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
+
+/**
+ * The main class of a fork. It runs JMH in this JVM, and differs from JMH's own main class in three ways.
+ *
+ * <ul>
+ *   <li>It ends the JVM, even if the benchmark has left threads running.
+ *   <li>It accepts any value of a parameter. JMH's command line splits values at commas.
+ *   <li>If the JVM is told to end while the benchmark runs, it prints where the benchmark is.
+ * </ul>
+ */
+public final class ForkMain {
+    /** Separates the parameters of the benchmark from the options of JMH. */
+    static final String OPTIONS = "--";
+
+    /** Start of a line that says where a thread of the benchmark was. */
+    static final String PLACE = "<place>";
+
+    private static final int TOLD_FRAMES = 6;
+
+    private ForkMain() {}
+
+    /**
+     * Runs a benchmark.
+     *
+     * @param arguments parameters as {@code name=value}, then {@link #OPTIONS}, then options of JMH
+     */
+    public static void main(final String[] arguments) {
+        Runtime.getRuntime().addShutdownHook(new Thread(ForkMain::printPlaces, "versus-places"));
+        int code = 1;
+        try {
+            run(List.of(arguments));
+            code = 0;
+        } catch (final NoBenchmarksException e) {
+            System.out.println("this build does not have the benchmark; check its name, or leave it out");
+        } catch (final RunnerException | CommandLineOptionException | RuntimeException | Error e) {
+            e.printStackTrace(System.out);
+        }
+        System.exit(code);
+    }
+
+    private static void run(final List<String> arguments) throws RunnerException, CommandLineOptionException {
+        final int separator = arguments.indexOf(OPTIONS);
+        final ChainedOptionsBuilder options = new OptionsBuilder()
+                .parent(new CommandLineOptions(
+                        arguments.subList(separator + 1, arguments.size()).toArray(new String[0])));
+        for (final String parameter : arguments.subList(0, separator)) {
+            final String[] parts = parameter.split("=", 2);
+            options.param(parts[0], parts[1]);
+        }
+        new Runner(options.build()).run();
+    }
+
+    /** Prints the innermost methods of each thread that is in the code of the benchmark, or in its setup. */
+    private static void printPlaces() {
+        for (final StackTraceElement[] stack : Thread.getAllStackTraces().values()) {
+            final List<String> frames = Arrays.stream(stack)
+                    .takeWhile(frame -> !frame.getClassName().endsWith("_jmhTest"))
+                    .map(StackTraceElement::toString)
+                    .toList();
+            if (frames.size() < stack.length) {
+                System.out.println("\n" + PLACE + String.join(" < ", shortened(frames)));
+            }
+        }
+    }
+
+    /** Keeps both ends of a deep stack. The inner end shows what the thread waits for, and the outer end shows the benchmark's line. */
+    private static List<String> shortened(final List<String> frames) {
+        final int half = TOLD_FRAMES / 2;
+        return frames.size() <= TOLD_FRAMES
+                ? frames
+                : List.of(
+                        String.join(" < ", frames.subList(0, half)),
+                        "...",
+                        String.join(" < ", frames.subList(frames.size() - half, frames.size())));
+    }
+}
