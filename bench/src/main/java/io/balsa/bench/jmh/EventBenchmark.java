@@ -74,7 +74,11 @@ public class EventBenchmark {
     @OperationsPerInvocation(CLIENTS)
     public long publish() {
         publishedCount++;
-        receivers.get(0).client.offerCommand(event, 0, EVENT_BYTES);
+        final PipelinedClient sender = receivers.get(0).client;
+        // After a pause, the client may have to connect again.
+        while (sender.offerCommand(event, 0, EVENT_BYTES) < 0) {
+            sender.poll(LONGEST_WAIT_NS);
+        }
         for (int i = 0; i < CLIENTS; i++) {
             receivers.get(i).await(publishedCount);
         }

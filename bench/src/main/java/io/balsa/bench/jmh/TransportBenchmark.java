@@ -45,7 +45,7 @@ public class TransportBenchmark {
     /** Fills a log and connects two nodes. */
     @Setup
     public void connect() throws IOException {
-        pair = new TransportPair(carrier == Carrier.TCP, payloadBytes, batch);
+        pair = new TransportPair(carrier == Carrier.TCP, payloadBytes, batch, System::nanoTime);
     }
 
     /** Disconnects them. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Two nodes without cores, connected within this process or over the loopback network.
@@ -53,7 +54,8 @@ final class TransportPair implements AutoCloseable {
      */
     private long nowNs;
 
-    TransportPair(final boolean tcp, final int payloadBytes, final int batch) throws IOException {
+    TransportPair(final boolean tcp, final int payloadBytes, final int batch, final NanoClock clock)
+            throws IOException {
         selects = tcp;
         this.batch = batch;
         log = new BenchLog(payloadBytes);
@@ -79,9 +81,9 @@ final class TransportPair implements AutoCloseable {
         }
         requests = new PeerPublisher(leader, log.log(), 0, maxAppendBytes);
         replies = new PeerPublisher(follower, log.log(), 0, maxAppendBytes);
-        final long startNs = System.nanoTime();
+        final long startNs = clock.nanoTime();
         while (!leader.isConnected(FOLLOWER) || !follower.isConnected(LEADER)) {
-            nowNs = System.nanoTime();
+            nowNs = clock.nanoTime();
             step();
             if (nowNs - startNs > PATIENCE_NS) {
                 throw new IOException("the two nodes do not connect: seconds=10");

@@ -1,0 +1,26 @@
+package io.balsa.bench.jmh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class TransportPairTest {
+    private static final long PAUSE_NS = TimeUnit.HOURS.toNanos(1);
+
+    /** The clock starts an hour behind the system's clock. So the pair also sees a pause if it reads that one. */
+    @Test
+    void shouldKeepTheConnectionWhenAComparisonPausesTheBenchmark() throws IOException {
+        final AtomicLong nowNs = new AtomicLong(System.nanoTime() - PAUSE_NS);
+        try (TransportPair pair = new TransportPair(true, 16, 1, nowNs::incrementAndGet)) {
+            final long before = pair.roundTrip();
+
+            nowNs.addAndGet(PAUSE_NS);
+            pair.roundTrip();
+
+            assertThat(pair.roundTrip()).isEqualTo(before + 2);
+        }
+    }
+}
