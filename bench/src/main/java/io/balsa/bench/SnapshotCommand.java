@@ -122,17 +122,20 @@ final class SnapshotCommand implements Callable<Integer> {
         System.out.printf("%d rounds, about %.0f s, raw latencies in %s%n", rounds, plannedSeconds, files.path());
         final Progress progress =
                 new Progress(System.out, Terminal.isStandardOutput(), System::nanoTime, plannedSeconds);
-        final List<Round> measured = measure(profile, nodes, files, data, progress);
+        final Measured measured = measure(profile, nodes, files, data, progress);
         progress.finish();
-        System.out.print("\n" + TextTables.render(table(measured)));
+        System.out.print("\n" + TextTables.render(table(measured.rounds())));
         System.out.printf(
                 "%d MB of state, %s commands/s: p99.9 with a snapshot is %.2f times that without, the median of %d"
                         + " rounds%n",
-                megabytes, Format.count(ratePerSecond), medianRatio(measured), rounds);
+                megabytes, Format.count(ratePerSecond), medianRatio(measured.rounds()), rounds);
+        measured.remarks().forEach(remark -> System.out.println("the machine was busy: " + remark));
         return 0;
     }
 
-    private List<Round> measure(
+    private record Measured(List<Round> rounds, List<String> remarks) {}
+
+    private Measured measure(
             final Profile profile,
             final NodeProfile nodes,
             final RunDirectory files,
@@ -140,6 +143,7 @@ final class SnapshotCommand implements Callable<Integer> {
             final Progress progress)
             throws IOException, InterruptedException {
         final List<Round> measured = new ArrayList<>();
+        final List<String> remarks;
         try (BenchCluster cluster = ProcessCluster.create(data, files.nodes(), nodes)) {
             final Thread hook = new Thread(cluster::close, "bench-snapshot-shutdown");
             Runtime.getRuntime().addShutdownHook(hook);
@@ -156,10 +160,11 @@ final class SnapshotCommand implements Callable<Integer> {
                 for (int number = 1; number <= rounds; number++) {
                     measured.add(loads.run(number));
                 }
+                remarks = loads.remarks();
             }
             Runtime.getRuntime().removeShutdownHook(hook);
         }
-        return measured;
+        return new Measured(measured, remarks);
     }
 
     /** Turns automatic snapshots off, so that only the leader writes one, and only on request. */

@@ -1,8 +1,11 @@
 package io.balsa.bench.result;
 
+import io.balsa.bench.probe.Disturbance;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,10 @@ public final class Remarks {
 
     /** A score whose error exceeds this share of it is too inexact to compare. */
     private static final double GREATEST_ERROR = 0.5;
+
+    private static final String REFUSED =
+            "the host or a quota kept back processor time; the slowest commands had to wait for a processor";
+    private static final String SHARED = "other programs used the processors";
 
     private Remarks() {}
 
@@ -67,13 +74,32 @@ public final class Remarks {
             }
         }
         final List<String> remarks = new ArrayList<>();
-        add(
-                remarks,
-                "the host or a quota kept back processor time; the slowest commands had to wait for a processor",
-                refused);
-        add(remarks, "other programs used the processors", shared);
+        add(remarks, REFUSED, refused);
+        add(remarks, SHARED, shared);
         add(remarks, "scores that did not settle; use more forks and longer iterations", unsettled);
         return remarks;
+    }
+
+    /** Returns the remarks on a series of loads, which are counted instead of named; empty if the machine was quiet. */
+    public static List<String> ofLoads(final List<Disturbance> loads) {
+        final List<String> remarks = new ArrayList<>();
+        add(remarks, REFUSED, count(loads, Disturbance::refusedShare, MOST_REFUSED));
+        add(remarks, SHARED, count(loads, Disturbance::othersShare, MOST_OTHERS));
+        return remarks;
+    }
+
+    private static List<String> count(
+            final List<Disturbance> loads, final ToDoubleFunction<Disturbance> share, final double most) {
+        final DoubleSummaryStatistics above =
+                loads.stream().mapToDouble(share).filter(value -> value > most).summaryStatistics();
+        return above.getCount() == 0
+                ? List.of()
+                : List.of(String.format(
+                        Locale.ROOT,
+                        "up to %.0f%% in %d of %d loads",
+                        100 * above.getMax(),
+                        above.getCount(),
+                        loads.size()));
     }
 
     private static void name(

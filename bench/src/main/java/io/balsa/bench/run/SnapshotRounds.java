@@ -4,7 +4,9 @@ import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.KvCommands;
 import io.balsa.bench.load.KvPort;
+import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.client.ClientConfig;
@@ -15,6 +17,8 @@ import io.balsa.client.StatusReport;
 import io.balsa.compare.platform.Progress;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -52,6 +56,7 @@ public final class SnapshotRounds implements AutoCloseable {
     private final Progress progress;
     private final int ratePerSecond;
     private final double seconds;
+    private final List<Disturbance> disturbances = new ArrayList<>();
 
     /**
      * Opens a session with a running cluster.
@@ -125,6 +130,11 @@ public final class SnapshotRounds implements AutoCloseable {
         return new Round(without, withSnapshot(number));
     }
 
+    /** Returns how the machine has disturbed the loads so far, one line each; empty if it was quiet. */
+    public List<String> remarks() {
+        return Remarks.ofLoads(disturbances);
+    }
+
     private LatencySummary withSnapshot(final int number) throws IOException, InterruptedException {
         final ClientConfig leader = cluster.clientConfig().build();
         final CompletableFuture<SnapshotPromise> asked = CompletableFuture.supplyAsync(
@@ -138,6 +148,7 @@ public final class SnapshotRounds implements AutoCloseable {
     private LatencySummary load(final String name) throws IOException, InterruptedException {
         final LoadSpec spec = new LoadSpec(name, 0, Arrivals.constant(ratePerSecond), WARMUP_SECONDS, seconds);
         final MeasuredLoad measured = phases.run(spec);
+        measured.disturbance().ifPresent(disturbances::add);
         final String failure = measured.result().failure(ratePerSecond);
         if (failure != null) {
             throw new IllegalStateException(name + ": " + failure);

@@ -1,6 +1,7 @@
 package io.balsa.bench.tune;
 
 import java.io.IOException;
+import java.util.List;
 
 /** Runs trials of candidates. */
 interface Arena {
@@ -13,4 +14,9 @@ interface Arena {
      * @throws InterruptedException if the search is interrupted
      */
     TrialRecord measure(Phase phase, int round, Candidate candidate) throws IOException, InterruptedException;
+
+    /** Returns how the machine has disturbed the trials so far, one line each; empty if it was quiet. */
+    default List<String> remarks() {
+        return List.of();
+    }
 }

@@ -3,8 +3,10 @@ package io.balsa.bench.tune;
 import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.load.LoadResult;
+import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
+import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.run.LoadPhases;
 import io.balsa.bench.run.LoadSpec;
@@ -18,6 +20,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +49,7 @@ final class ClusterArena implements Arena, AutoCloseable {
     private final Progress progress;
     private final Thread hook = new Thread(this::end, "bench-tune-shutdown");
     private final Object lock = new Object();
+    private final List<Disturbance> disturbances = new ArrayList<>();
     private @Nullable BenchCluster current;
     private boolean ending;
     private int ratePerSecond;
@@ -120,6 +125,11 @@ final class ClusterArena implements Arena, AutoCloseable {
                 failure);
     }
 
+    @Override
+    public List<String> remarks() {
+        return Remarks.ofLoads(disturbances);
+    }
+
     private Figures figures(final LoadPhases phases, final String name) throws IOException, InterruptedException {
         final MeasuredLoad closed = measured(phases, load.closed(name + "-closed"));
         final MeasuredLoad open = measured(phases, load.open(name + "-open", ratePerSecond));
@@ -131,9 +141,10 @@ final class ClusterArena implements Arena, AutoCloseable {
                 open.used().cpuNs() / NS_PER_US / Math.max(1, open.completedMeanwhile()));
     }
 
-    private static MeasuredLoad measured(final LoadPhases phases, final LoadSpec spec)
+    private MeasuredLoad measured(final LoadPhases phases, final LoadSpec spec)
             throws IOException, InterruptedException {
         final MeasuredLoad measured = phases.run(spec);
+        measured.disturbance().ifPresent(disturbances::add);
         check(spec, measured.result());
         return measured;
     }

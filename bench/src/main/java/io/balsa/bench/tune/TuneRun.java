@@ -10,6 +10,8 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Runs a complete search on this machine, from the first measurement of the profile to the saved files.
@@ -114,7 +116,9 @@ public final class TuneRun {
         final TuneResult result =
                 new Tuner(space, request.objective(), request.from().name(), recording, request.seed()).run(plan);
         progress.finish();
-        return keep(space, load, rate, result);
+        final List<String> reasons = new ArrayList<>(result.reasons());
+        arena.remarks().forEach(remark -> reasons.add("the machine was busy: " + remark));
+        return keep(space, load, rate, result, reasons);
     }
 
     /** Rounds a rate to two digits, to make it readable. */
@@ -123,13 +127,18 @@ public final class TuneRun {
         return (int) Math.max(1, Math.round(Math.rint(rate / step) * step));
     }
 
-    private TuningRecord keep(final SearchSpace space, final TrialLoad load, final int rate, final TuneResult result)
+    private TuningRecord keep(
+            final SearchSpace space,
+            final TrialLoad load,
+            final int rate,
+            final TuneResult result,
+            final List<String> reasons)
             throws IOException {
         final Candidate base = Candidate.unchanged(request.from().name());
         final Candidate winner = result.winner() == null ? base : result.winner();
         final Path written = result.better()
                 ? new ProfileWriter(request.profiles(), request.from().name(), space)
-                        .write(request.name(), winner, circumstances(), result.reasons())
+                        .write(request.name(), winner, circumstances(), reasons)
                 : null;
         final TuningRecord record = new TuningRecord(
                 TuningRecord.SCHEMA_VERSION,
@@ -155,7 +164,7 @@ public final class TuneRun {
                 result.winner() == null ? null : result.winner().name(),
                 result.verdicts(),
                 result.better(),
-                result.reasons(),
+                reasons,
                 written == null ? null : written.toString(),
                 nodes(space, base),
                 nodes(space, winner));

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.bench.history.RunFigures;
+import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.profile.ProfileException;
 import io.balsa.compare.history.Figure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,17 @@ class RemarksTest {
                 .extracting(Figure::metric)
                 .contains("load.closed-1.p50")
                 .noneMatch(metric -> metric.startsWith("load.closed-16."));
+    }
+
+    @Test
+    void shouldCountTheDisturbedLoadsOfASeries() {
+        final Disturbance quiet = new Disturbance(0.02, 0.15);
+
+        assertThat(Remarks.ofLoads(List.of(quiet, quiet))).isEmpty();
+        assertThat(Remarks.ofLoads(List.of(quiet, new Disturbance(0.12, 0), new Disturbance(0.03, 0.4))))
+                .satisfiesExactly(
+                        host -> assertThat(host).contains("kept back processor time", "up to 12% in 2 of 3 loads"),
+                        others -> assertThat(others).contains("other programs", "up to 40% in 1 of 3 loads"));
     }
 
     @Test

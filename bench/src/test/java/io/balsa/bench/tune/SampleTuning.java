@@ -52,8 +52,7 @@ public final class SampleTuning {
         return SearchSpace.of(new ProfileCatalog(PROFILES).load("default").nodes(), 2);
     }
 
-    private static TuningDirectory write(
-            final Path tunings, final Path profiles, final String cpuModel, final Arena arena)
+    static TuningDirectory write(final Path tunings, final Path profiles, final String cpuModel, final Arena arena)
             throws IOException, ProfileException, InterruptedException {
         final Profile from = new ProfileCatalog(PROFILES).load("default");
         final Instant startedAt = Instant.parse("2026-11-25T16:45:00Z");

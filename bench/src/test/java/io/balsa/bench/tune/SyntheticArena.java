@@ -1,6 +1,8 @@
 package io.balsa.bench.tune;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
@@ -20,6 +22,7 @@ final class SyntheticArena implements Arena {
     private final Random random;
     private final Map<String, double[]> multipliers = new HashMap<>();
     private final Map<String, Double> failing = new HashMap<>();
+    private final List<String> remarks = new ArrayList<>();
     private double drift;
     private int order;
 
@@ -38,6 +41,17 @@ final class SyntheticArena implements Arena {
     SyntheticArena failing(final String factor, final String level, final double share) {
         failing.put(factor + " " + level, share);
         return this;
+    }
+
+    /** Adds a remark on the machine. */
+    SyntheticArena busy(final String remark) {
+        remarks.add(remark);
+        return this;
+    }
+
+    @Override
+    public List<String> remarks() {
+        return remarks;
     }
 
     @Override

@@ -78,6 +78,16 @@ class TuneRunTest {
     }
 
     @Test
+    void shouldSaySoWhenTheMachineWasBusy() throws IOException, ProfileException, InterruptedException {
+        final Arena arena = new SyntheticArena(1).busy("other programs ran");
+
+        final TuningRecord tuning =
+                SampleTuning.write(tunings, profiles, "Xeon", arena).read();
+
+        assertThat(tuning.reasons()).endsWith("the machine was busy: other programs ran");
+    }
+
+    @Test
     void shouldKeepEveryTrialInOrderWhenASearchRan() throws IOException, ProfileException, InterruptedException {
         final List<TrialRecord> trials =
                 SampleTuning.better(tunings, profiles, "Xeon").readTrials();
