@@ -75,27 +75,31 @@ jobs:
   history:
     if: github.event_name == 'push'
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
+    permissions:
+      contents: write # for the branch bench-history
     steps:
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0 # the page names commits
+          fetch-depth: 0 # the page names commits, and the history is on another branch
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 17
           cache: maven
-      # A cache cannot be changed: each run saves its own, and begins with the newest.
-      - uses: actions/cache@v6
-        with:
-          path: results/history.ndjson
-          key: history-${{ github.run_id }}
-          restore-keys: history-
+      - run: .github/history load
+      # Only a comparison in turns lets the history name the commit that changed a figure.
+      - name: Compare with the previous state of main
+        if: ${{ !github.event.forced && !github.event.created }}
+        run: scripts/bench ab ${{ github.event.before }} || [ $? -eq 2 ]
       - name: Measure
+        if: ${{ !cancelled() }}
         run: scripts/bench
-      - name: Draw the history
-        if: always()
-        run: scripts/bench history --html
+      - name: Keep and draw the history
+        if: ${{ !cancelled() }}
+        run: |
+          .github/history save
+          scripts/bench history --html
       - uses: actions/upload-artifact@v7
         if: always()
         with:
@@ -103,4 +107,5 @@ jobs:
           path: |
             results/history.html
             results/history.ndjson
+            results/comparisons
             results/runs
