@@ -51,8 +51,7 @@ final class EntryCopier implements AutoCloseable {
      */
     boolean copy() throws IOException {
         // The order of these reads matters. The entries up to the index then include all that were committed at
-        // newCurrentMs, and none
-        // committed after nowMs.
+        // newCurrentMs, and none committed after nowMs.
         final long newCurrentMs = node.currentMs();
         final long appliedIndex = node.appliedIndex();
         final long nowMs = node.timeMs();

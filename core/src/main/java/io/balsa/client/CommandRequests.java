@@ -144,8 +144,7 @@ final class CommandRequests {
         }
         if (sessionId == NO_SESSION && leader.isUp() && nowNs - askAtNs >= 0) {
             // A leader that cannot commit never answers the first request, but rejects later ones. A repeated request
-            // has the same id, so
-            // the client accepts the first answer to any of them.
+            // has the same id, so the client accepts the first answer to any of them.
             openCorrelationId -= isSessionAsked ? 0 : 1;
             isSessionAsked |= encoder.sessionOpen(leader.sendBuffer(), openCorrelationId);
             askAtNs = nowNs + (isSessionAsked ? REPEAT_NS : ASK_AGAIN_NS);

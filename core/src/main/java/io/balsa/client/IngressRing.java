@@ -237,8 +237,7 @@ public final class IngressRing {
         ring.controlledRead(reader, limit);
         if (Rings.isAtBeginning(ring)) {
             // A read stops at the end of the ring's memory. Read again from the beginning. Otherwise this method would
-            // return 0 although a
-            // request is waiting, and the thread would sleep.
+            // return 0 although a request is waiting, and the thread would sleep.
             ring.controlledRead(reader, limit - reader.taken);
         }
         return reader.taken;

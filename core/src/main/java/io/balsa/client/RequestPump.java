@@ -155,8 +155,7 @@ final class RequestPump implements Runnable, ReplyHandler {
                 throw e;
             }
             // Other nodes may accept the client, now or later. If no node does so in time, the requests fail with an
-            // exception that gives
-            // the reason.
+            // exception that gives the reason.
         }
         // Code chained to a future may leave the thread interrupted. The selector would then never wait again.
         Thread.interrupted();

@@ -100,8 +100,7 @@ final class PeerReplies {
     private int send(final RaftOutput output, final Slot slot, final boolean durable) {
         int left = slot.kinds;
         // A pre-vote is not a promise, but it must wait, too. Otherwise, the next term could cancel a vote that is
-        // still being written to
-        // disk. With slow syncs, there would never be a leader.
+        // still being written to disk. With slow syncs, there would never be a leader.
         if (!durable) {
             return left;
         }

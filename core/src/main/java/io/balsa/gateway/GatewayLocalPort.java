@@ -58,8 +58,7 @@ final class GatewayLocalPort implements LocalPort {
         arrived.add(nodeSide);
         signal();
         // Check this after adding the connection. The port may be closing right now. Then either the port removes the
-        // connection from the
-        // queue, or this check sees that the port is closed.
+        // connection from the queue, or this check sees that the port is closed.
         if (closed) {
             arrived.remove(nodeSide);
             return null;

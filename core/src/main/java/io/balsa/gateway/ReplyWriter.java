@@ -118,8 +118,7 @@ final class ReplyWriter {
         final int headLength = ClientFrame.HEAD_LENGTH + CommandReplyEncoder.BLOCK_LENGTH;
         if (headLength + bodyLength > largestFrame) {
             // The limit in the log is higher than this node's own limit. The client would treat the long frame as
-            // damaged and repeat the
-            // command forever.
+            // damaged and repeat the command forever.
             commandReply(connection, sessionId, sequence, ResponseStatus.RESPONSE_TOO_LARGE.code(), body, offset, 0);
             return;
         }

@@ -237,8 +237,7 @@ final class LogManifest implements AutoCloseable {
         noteSource.putLong(Long.BYTES, index, ByteOrder.LITTLE_ENDIAN);
         final long checksum = noteChecksum.compute(noteSource, 0, noteSource.capacity());
         // The difference always fits: each new segment causes a synced change, and one segment cannot hold more entries
-        // than fit into the
-        // field.
+        // than fit into the field.
         return (checksum << Integer.SIZE) | ((index - storedIndex) & RISE_MASK);
     }
 

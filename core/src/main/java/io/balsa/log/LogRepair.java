@@ -202,8 +202,7 @@ public final class LogRepair {
     static long highestIndex(final Disk disk, final LogInspection inspection) throws IOException {
         long highest = Math.max(inspection.durableIndex(), inspection.baseIndex());
         // Ignore indexes that are too high for this segment: they come from payloads that look like frames. If the
-        // start of the log is
-        // unknown, the first index of a segment is unknown, too.
+        // start of the log is unknown, the first index of a segment is unknown, too.
         long most = inspection.manifestDamage() == null ? inspection.baseIndex() : Long.MAX_VALUE;
         for (final SegmentReport segment : inspection.segments()) {
             most = segment.firstIndex() > 0 ? segment.lastIndex() : most;

@@ -82,8 +82,7 @@ final class LeaderClock {
     /** A duty cycle starts. Sets the clock if a timer has expired. Returns the number of entries. */
     int startCycle() {
         // If the entry is still the last one, the command after it waits for space. That command keeps the entry's
-        // time. Otherwise a new
-        // time entry could use up the space at each attempt.
+        // time. Otherwise a new time entry could use up the space at each attempt.
         isSet = isFollowed && writtenTerm == raft.term() && writtenIndex == raft.lastIndex();
         isFollowed = false;
         isBlocked = false;

@@ -116,8 +116,7 @@ public final class SnapshotCopy {
             disk.syncDirectory(dataDirectory);
             final SnapshotHead old = reader.head();
             // The new log has a limit for responses from its first entry on, so no member of the new cluster uses the
-            // limit in its own
-            // settings.
+            // limit in its own settings.
             final int limit = old.maxResponseBytes() == 0 ? SessionOpenPayload.FIRST_LIMIT : old.maxResponseBytes();
             final SnapshotHead head = new SnapshotHead(owner, 1, old.index(), old.term(), membership, old.chunkLength())
                     .with(limit, old.commandVersion());

@@ -107,8 +107,7 @@ public final class SnapshotStore {
         try {
             disk.createDirectories(directory);
             // This is necessary also for existing directories. An earlier process may have ended before it synced them,
-            // and the log is
-            // compacted as soon as a snapshot has its final name.
+            // and the log is compacted as soon as a snapshot has its final name.
             disk.syncDirectory(dataDirectory);
             disk.syncDirectory(directory);
             final SnapshotStore store = new SnapshotStore(disk, directory, owner, config);

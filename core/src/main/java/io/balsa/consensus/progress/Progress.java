@@ -225,8 +225,7 @@ public final class Progress {
             }
             case SNAPSHOT -> {
                 // The member may have received a different snapshot than the one offered. Any snapshot is sufficient if
-                // the leader's log
-                // contains all entries after it.
+                // the leader's log contains all entries after it.
                 if ((advanced || index >= pendingSnapshotIndex) && matchIndex + 1 >= firstIndexInLog) {
                     becomeReplicate();
                 }

@@ -11,8 +11,7 @@ record FrozenMemory(FrozenPages pages, FrozenPages valuePages) implements AutoCl
     @Override
     public void close() {
         // Release in this order. The store freezes its tree pages first, so if the tree pages are released, the value
-        // pages must already be
-        // released.
+        // pages must already be released.
         valuePages.release();
         pages.release();
     }

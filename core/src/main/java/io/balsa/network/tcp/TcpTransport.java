@@ -83,8 +83,7 @@ public final class TcpTransport implements Transport {
             final NetworkCounters counters) {
         handshake = new Handshake(identity, versions);
         // A later start has higher numbers. If the clock was set back, an old connection on the other side blocks new
-        // ones. This lasts
-        // until the other side notices that the old connection is silent.
+        // ones. This lasts until the other side notices that the old connection is silent.
         final long firstAttempt = startMs << ATTEMPT_BITS;
         newPeer = address -> {
             final PeerLink link = new PeerLink(address.nodeId(), handshake, handler, settings, counters);
