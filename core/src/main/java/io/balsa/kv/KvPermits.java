@@ -98,7 +98,10 @@ final class KvPermits {
         return true;
     }
 
-    /** Moves to the first key of a lease that is not before a bound. The bound may be longer than any key. */
+    /**
+     * Among the keys of a lease, moves to the first key that is equal to or greater than {@code bound}. The bound may be longer than any
+     * key.
+     */
     private int keyFrom(final long leaseId, final byte[] bound) {
         final int length = Math.min(bound.length, key.capacity());
         key.putBytes(0, bound, 0, length);

@@ -1,6 +1,6 @@
 package io.balsa.log;
 
-/** Receives the runs of entries with the same term in a log, in order. */
+/** Receives the runs of a log, in order. A run is a sequence of entries with the same term. */
 @FunctionalInterface
 public interface TermRunConsumer {
     /**

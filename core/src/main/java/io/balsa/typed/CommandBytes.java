@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The bytes of a command: the version that it needs, and the command as the codec has encoded it. The package page shows the layout.
  *
- * <p>The texts of rejections are replicated. All releases must use the same texts.
+ * <p>The text of a rejection is part of the replicated state, so all releases must use the same text.
  */
 final class CommandBytes {
     static final int HEAD_LENGTH = Short.BYTES;

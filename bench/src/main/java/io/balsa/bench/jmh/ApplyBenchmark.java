@@ -27,7 +27,7 @@ public class ApplyBenchmark {
     private static final int COMMAND_BYTES = 256;
     private static final long INITIAL_REPLY_BYTES = 1 << 20;
 
-    /** Bytes of a reply. The reply is copied into the session and to the ring; the command is not copied. */
+    /** Size of a reply in bytes. The reply is copied into the session and to the ring; the command is not copied. */
     @Param({"16", "256", "4096", "65536"})
     public int replyBytes;
 

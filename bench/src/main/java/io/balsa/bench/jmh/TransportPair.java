@@ -24,7 +24,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Two nodes without cores, connected within this process or over the loopback network.
+ * Two nodes without consensus cores, connected within this process or over the loopback network.
  *
  * <p>Threading: one thread steps both.
  */
@@ -49,8 +49,8 @@ final class TransportPair implements AutoCloseable {
     private final PeerPublisher replies;
 
     /**
-     * The time of the transports. It stops when they are connected: a comparison pauses this process, and after a long pause they would close
-     * the silent connection and lose a message.
+     * The time that the transports see. It stops advancing once they are connected, because a comparison pauses this process. After a long
+     * pause, the transports would close the silent connection and lose a message.
      */
     private long nowNs;
 

@@ -21,7 +21,7 @@ public final class Remarks {
     /** If other programs use more than this share, the nodes had to wait for them. */
     private static final double MOST_OTHERS = 0.15;
 
-    /** A score whose error exceeds this share of it is too inexact to compare. */
+    /** A score is too inexact to compare if its relative error exceeds this value. */
     private static final double GREATEST_ERROR = 0.5;
 
     private static final String REFUSED =

@@ -75,7 +75,7 @@ public final class ForkRunner {
     }
 
     /**
-     * Runs one fork with a profiler. Its times mean nothing, because the profiler slows it down.
+     * Runs one fork with a profiler. Its times are meaningless, because the profiler slows it down.
      *
      * @param profiler value of JMH's option {@code -prof}
      * @throws IOException if a JVM cannot start or a file cannot be written
@@ -86,7 +86,7 @@ public final class ForkRunner {
         return run(new Contest(plan, List.of(arm)), 0, 0, List.of(profiler)).get(0);
     }
 
-    /** Returns whether one of the last forks did not end in time, so that all of them were killed. */
+    /** Returns whether one of the last forks did not end in time, in which case all of them were killed. */
     public boolean hasHung() {
         return hung;
     }

@@ -16,7 +16,7 @@ public abstract class CallbackClient implements PeerClient {
 
     private record Answer(long tag, @Nullable String failure) {}
 
-    /** Creates a client without answers. */
+    /** Creates a client that has not received any answers yet. */
     protected CallbackClient() {}
 
     /**
