@@ -2,6 +2,7 @@ package io.balsa.apply;
 
 import io.balsa.statemachine.Events;
 import io.balsa.statemachine.StateHash;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -44,6 +45,7 @@ final class SessionEvents implements Events {
             throw new IllegalArgumentException(
                     "event too long: length=" + length + ", limit=" + MAX_LENGTH + "; send it in parts");
         }
+        Objects.checkFromIndexSize(offset, length, buffer.capacity());
         if (!isActive || !sessions.isOpen(sessionId)) {
             return NO_SESSION;
         }

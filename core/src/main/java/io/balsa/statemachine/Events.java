@@ -27,6 +27,7 @@ public interface Events {
      * @param buffer contains the event; borrowed for the call
      * @return the number of the event
      * @throws IllegalArgumentException if the event is longer than {@link #MAX_LENGTH}
+     * @throws IndexOutOfBoundsException if the event is not inside its buffer
      */
     long send(long sessionId, DirectBuffer buffer, int offset, int length);
 }

@@ -183,6 +183,18 @@ class SessionEventsTest {
     }
 
     @Test
+    void shouldKeepNothingOfAnEventThatIsNotInItsBuffer() {
+        final Replica replica = new Replica();
+        command("send 1 " + "x".repeat(100) + " 101");
+        command("send 1 x -1");
+
+        replica.applyAll();
+
+        assertThat(replica.sent).isEmpty();
+        assertThat(replica.events().usedBytes()).isZero();
+    }
+
+    @Test
     void shouldHaveTheSameEventsAfterASnapshot() {
         final Replica replica = new Replica();
         for (int i = 0; i < 50; i++) {
@@ -291,13 +303,14 @@ class SessionEventsTest {
             // Not needed here.
         }
 
-        /** Sends an event: {@code send SESSION TEXT}. */
+        /** Sends an event: {@code send SESSION TEXT [LENGTH]}. */
         @Override
         public void apply(final CommittedCommand command, final ResponseWriter response) {
             final String text = command.buffer().getStringWithoutLengthUtf8(command.offset(), command.length());
             final String[] words = text.split(" ", -1);
             final UnsafeBuffer event = new UnsafeBuffer(words[2].getBytes(StandardCharsets.UTF_8));
-            sent.add(Objects.requireNonNull(sender).send(Long.parseLong(words[1]), event, 0, event.capacity()));
+            final int length = words.length > 3 ? Integer.parseInt(words[3]) : event.capacity();
+            sent.add(Objects.requireNonNull(sender).send(Long.parseLong(words[1]), event, 0, length));
             response.length(0);
         }
 
