@@ -177,6 +177,11 @@ public final class ClusterProcesses extends ClusterFolder {
         return with(joiningId, members(), monitoringPorts, profile());
     }
 
+    /** Gives all nodes another profile from their next start on. */
+    ClusterProcesses withProfile(final NodeProfile profile) {
+        return with(joiningId, members(), monitoringPorts, profile);
+    }
+
     /** Describes the joining node as a regular member. */
     ClusterProcesses withJoined() {
         return with(NO_NODE, members(), monitoringPorts, profile());

@@ -173,6 +173,16 @@ public final class ClusterProgram {
         return CommandLine.ExitCode.OK;
     }
 
+    @Command(description = "Let a node lead whenever it can. This restarts the running nodes, one at a time.")
+    int prefer(@Parameters(paramLabel = "I", description = "The node; 0 for none.") final int nodeId) {
+        cluster();
+        final ClusterLock lock = ClusterLock.take(folder());
+        try (lock) {
+            new ClusterPreference(START_TIMEOUT, user, out).prefer(cluster().whole(), nodeId);
+        }
+        return CommandLine.ExitCode.OK;
+    }
+
     @Command(
             description = "Add a node. It becomes a voter when it has caught up. After an interruption, run this"
                     + " command again. To start a new node on another machine, use join there.")

@@ -107,7 +107,34 @@ class LocalClusterTest {
 
         assertThat(printed("start")).contains("leads after");
         assertThat(printed("status")).containsPattern("3 +witness");
+        assertThat(cluster("prefer 3")).isEqualTo(2);
+        assertThat(errors.toString()).contains("a witness never leads: node=3");
         assertThat(printed("remove 3")).contains("voters=(1 2)");
+    }
+
+    @Test
+    void shouldKeepThePreferredNodeInTheSettingsOfAStoppedCluster() {
+        final ClusterProcesses stopped = ClusterProcesses.create(folder, 3, firstPort, profile());
+
+        assertThat(printed("prefer 2")).startsWith("node 2 is preferred");
+        assertThat(cluster("prefer 4")).isEqualTo(2);
+        assertThat(stopped.profile().nodeProperties()).containsEntry("leader.preferred", "2");
+        assertThat(printed("prefer 0")).startsWith("no node is preferred");
+        assertThat(stopped.profile()).isEqualTo(profile());
+    }
+
+    @Thorough
+    @Test
+    void shouldGiveTheLeadershipBackToThePreferredNode() {
+        final ClusterProcesses processes = ClusterProcesses.create(folder, 3, firstPort, profile());
+        printed("start");
+
+        assertThat(printed("prefer 2")).contains("node 1 restarted", "node 2 restarted", "node 3 restarted");
+        printed("kill 2");
+        Spin.until(() -> processes.awaitLeader(PATIENCE) != 2);
+        printed("restart 2");
+
+        Spin.until(() -> processes.awaitLeader(PATIENCE) == 2);
     }
 
     @Thorough
