@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * <p>A job is removed after it has run. If it throws an exception, it is repeated. If the node fails before the removal, the next
  * leader repeats the job. So a job must have the same effect if it is repeated; the other system can recognise it by its id.
  */
-public final class JobRunner implements LeadershipListener, AutoCloseable {
+public final class JobRunner extends TimerTask implements LeadershipListener, AutoCloseable {
     private static final Logger LOG = System.getLogger(JobRunner.class.getName());
     private static final int PAUSE_MS = 50;
 
@@ -31,15 +31,7 @@ public final class JobRunner implements LeadershipListener, AutoCloseable {
     public JobRunner(final RaftNode node, final Consumer<Jobs.Job> work) {
         this.work = work;
         client = new TypedClient<>(BalsaClient.of(node), Jobs.CODECS);
-        timer.schedule(
-                new TimerTask() {
-                    @Override
-                    public void run() {
-                        runJobs();
-                    }
-                },
-                PAUSE_MS,
-                PAUSE_MS);
+        timer.schedule(this, PAUSE_MS, PAUSE_MS);
         node.addLeadershipListener(this);
     }
 
@@ -53,17 +45,18 @@ public final class JobRunner implements LeadershipListener, AutoCloseable {
         isLeading = false;
     }
 
-    private void runJobs() {
+    @Override
+    public void run() {
         try {
             if (isLeading) {
-                client.query(Jobs.State.DUE).forEach(this::run);
+                client.query(Jobs.State.DUE).forEach(this::runJob);
             }
         } catch (final ClientException e) {
             // The cluster has no leader at the moment, or another one. The job stays due until one has removed it.
         }
     }
 
-    private void run(final Jobs.Job job) {
+    private void runJob(final Jobs.Job job) {
         if (!isLeading) {
             return;
         }

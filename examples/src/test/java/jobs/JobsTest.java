@@ -1,8 +1,12 @@
 package jobs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ClientException;
+import io.balsa.client.EventHandler;
 import io.balsa.network.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
@@ -12,15 +16,20 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class JobsTest {
+class JobsTest implements EventHandler {
     /** Names of the jobs that were started. A job can be repeated if it fails or if another node becomes leader. */
     private final Set<String> done = ConcurrentHashMap.newKeySet();
+    /** Names of the jobs whose events the client has received, and reports about lost events. */
+    private final List<String> events = new CopyOnWriteArrayList<>();
 
     @Test
     void shouldCarryOutJobsWhenOneFailsAndTheLeaderStops(@TempDir final Path data) {
@@ -36,8 +45,10 @@ class JobsTest {
                 .map(Member::clientAddress)
                 .reduce((a, b) -> a + "," + b)
                 .orElseThrow();
+        final ClientConfig config =
+                ClientConfig.builder().members(addresses).events(this).build();
         try (TypedClient<Jobs.Command, Jobs.State, List<Jobs.Job>> client =
-                new TypedClient<>(BalsaClient.open(addresses), Jobs.CODECS)) {
+                new TypedClient<>(BalsaClient.open(config), Jobs.CODECS)) {
             final List<Jobs.Job> unwanted =
                     client.command(new Jobs.Add("never", Duration.ofDays(1).toMillis()));
             assertEquals(unwanted, client.query(Jobs.State.WAITING));
@@ -47,14 +58,56 @@ class JobsTest {
             client.command(new Jobs.Add("second", 700));
 
             await("first");
-            nodes.get(nodes.get(0).status().leaderId() - 1).close();
+            leaderOf(nodes).close();
             await("second");
+            await("broken");
 
             assertEquals(Set.of("broken", "first", "second"), done);
+            assertEquals(
+                    List.of("broken", "first", "never", "second"),
+                    events.stream().sorted().toList());
         } finally {
             runners.forEach(JobRunner::close);
             nodes.forEach(RaftNode::close);
         }
+    }
+
+    @Test
+    void shouldAnswerAQueryWhenManyJobsWait(@TempDir final Path data) {
+        final List<Integer> ports = FreePorts.find(22_000, 2);
+        final Member member = new Member(1, "127.0.0.1", ports.get(0), ports.get(1));
+        try (RaftNode node = start(member, data, member);
+                TypedClient<Jobs.Command, Jobs.State, List<Jobs.Job>> client =
+                        new TypedClient<>(BalsaClient.of(node), Jobs.CODECS)) {
+            // JSON needs six bytes for this character.
+            final Jobs.Add longest =
+                    new Jobs.Add("\0".repeat(100), Duration.ofDays(1).toMillis());
+            Stream.generate(() -> client.commandAsync(longest))
+                    .limit(120)
+                    .toList()
+                    .forEach(CompletableFuture::join);
+
+            assertEquals(50, client.query(Jobs.State.WAITING).size());
+            assertThrows(ClientException.class, () -> client.command(new Jobs.Add("x".repeat(101), 0)));
+            assertThrows(ClientException.class, () -> client.command(new Jobs.Add("x", Long.MAX_VALUE)));
+        }
+    }
+
+    @Override
+    public void onEvent(final long number, final DirectBuffer buffer, final int offset, final int length) {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        events.add(Jobs.EVENT.decode(bytes).name());
+    }
+
+    @Override
+    public void onEventsMissed(final long firstNumber, final long lastNumber) {
+        events.add("missed");
+    }
+
+    @Override
+    public void onSessionLost() {
+        events.add("session lost");
     }
 
     private void carryOut(final Jobs.Job job) {
@@ -64,9 +117,18 @@ class JobsTest {
     }
 
     private void await(final String job) {
-        while (!done.contains(job)) {
+        while (!events.contains(job)) {
             Thread.yield();
         }
+    }
+
+    private static RaftNode leaderOf(final List<RaftNode> nodes) {
+        int leaderId = 0;
+        while (leaderId == 0) {
+            Thread.yield();
+            leaderId = nodes.get(0).status().leaderId();
+        }
+        return nodes.get(leaderId - 1);
     }
 
     private static RaftNode start(final Member member, final Path data, final Member... members) {

@@ -1,16 +1,16 @@
 package ledger;
 
 import io.balsa.testkit.Simulated;
+import io.balsa.testkit.UnderFaults;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
 
 class LedgerFaultsTest {
-    @Test
-    void shouldKeepAllCopiesEqualUnderFaults() {
+    @UnderFaults
+    void shouldKeepAllCopiesEqual(final long seed) {
         Simulated.cluster(Ledger::new)
                 .commands(LedgerFaultsTest::command)
                 .queries(LedgerFaultsTest::account)
-                .check();
+                .check(seed);
     }
 
     private static Ledger.Command command(final Random random) {

@@ -42,8 +42,10 @@ final class Replicas<C, Q, R> {
      * @param snapshotIndex last command before the snapshot that the node has loaded, or 0
      * @param failure exception of the command, or null
      * @param result encoded result, empty after an exception
+     * @param before hash of the state, the events and the timers before the command
      * @param hash hash of the state afterwards, 0 if not computed
      * @param events hash of the events since the previous command, 0 if there are none
+     * @param timers hash of all changes of timers so far, 0 if there are none
      */
     record Applied(
             int nodeId,
@@ -51,8 +53,10 @@ final class Replicas<C, Q, R> {
             long snapshotIndex,
             @Nullable RuntimeException failure,
             byte[] result,
+            long before,
             long hash,
-            long events) {
+            long events,
+            long timers) {
         /**
          * Returns whether two outcomes are equal. Another build may save the same state in a different way, so the hash of the state may
          * differ.
@@ -61,6 +65,7 @@ final class Replicas<C, Q, R> {
             return reason().equals(other.reason())
                     && Arrays.equals(result, other.result)
                     && events == other.events
+                    && timers == other.timers
                     && (hash == other.hash || isPrevious != other.isPrevious);
         }
 
@@ -172,9 +177,14 @@ final class Replicas<C, Q, R> {
                 ? "usual causes: a clock, a random number, the order of a HashMap, or a field that is missing in the"
                         + " snapshot"
                 : "usual cause: the new build applies a command differently before its commandVersion is active";
+        final boolean isEarlier = comparesAll && first.isPrevious == result.isPrevious && first.before != result.before;
+        final String when = isEarlier ? "before" : comparesAll ? "after" : "at or before";
+        final String since = isEarlier
+                ? "look at the calls since the previous command: a timer, the start or end of a session, or onBatchEnd\n"
+                : "";
         throw fail(
-                "replicas differ " + (comparesAll ? "after" : "at or before") + " this command: " + textAt(index)
-                        + line(first) + line(result) + "\n" + causes,
+                "replicas differ " + when + " this command: " + textAt(index) + line(first) + line(result) + "\n"
+                        + since + causes,
                 null);
     }
 
@@ -224,6 +234,7 @@ final class Replicas<C, Q, R> {
                         : text(result.failure))
                 + (result.hash == 0 ? "" : ", state hash " + Long.toHexString(result.hash))
                 + (result.events == 0 ? "" : ", event hash " + Long.toHexString(result.events))
+                + (result.timers == 0 ? "" : ", timer hash " + Long.toHexString(result.timers))
                 + (result.snapshotIndex == 0
                         ? ""
                         : ", after it loaded a snapshot of the state at index " + result.snapshotIndex);

@@ -30,13 +30,14 @@ import org.jspecify.annotations.Nullable;
 class ServiceMachine implements SessionStateMachine {
     /**
      * Length of the start of a snapshot. It contains the index of the last command and a hash of the state. The next fields are the number
-     * of timers, a hash of the events since that command, and whether the node had the previous build.
+     * of timers, a hash of the events since that command, whether the node had the previous build, and a hash of the changes of timers.
      */
-    private static final int HEAD_LENGTH = 5 * Long.BYTES;
+    private static final int HEAD_LENGTH = 6 * Long.BYTES;
 
     private static final int TIMERS_OFFSET = 2 * Long.BYTES;
     private static final int EVENTS_OFFSET = 3 * Long.BYTES;
     private static final int BUILD_OFFSET = 4 * Long.BYTES;
+    private static final int CHANGED_TIMERS_OFFSET = 5 * Long.BYTES;
     /**
      * If this many timers expire without a command in between, the clients are assumed to have stopped. The service then gets no more
      * timers. Otherwise, timers that start other timers would add entries forever, and the logs could not be compared.
@@ -50,6 +51,7 @@ class ServiceMachine implements SessionStateMachine {
     private final @Nullable SessionStateMachine sessions;
     private final Replicas<?, ?, ?> replicas;
     private final SentEvents events = new SentEvents();
+    private final ChangedTimers timers = new ChangedTimers();
     private final Response response = new Response();
     private long appliedIndex;
     private long snapshotIndex;
@@ -142,6 +144,7 @@ class ServiceMachine implements SessionStateMachine {
         final ServiceCommand command = new ServiceCommand(entry, replicas.bytesAt(index));
         final boolean isCompared = replicas.isCompared(index);
         final long before = isCompared ? hash() : 0;
+        final long allBefore = before + events.hash() + timers.hash();
         RuntimeException failure = null;
         byte[] result = {};
         try {
@@ -162,7 +165,8 @@ class ServiceMachine implements SessionStateMachine {
             failure = e;
         }
         final long hash = isCompared ? hash() : 0;
-        return new Applied(nodeId, isPrevious, snapshotIndex, failure, result, hash, events.hash());
+        return new Applied(
+                nodeId, isPrevious, snapshotIndex, failure, result, allBefore, hash, events.hash(), timers.hash());
     }
 
     @Override
@@ -205,6 +209,7 @@ class ServiceMachine implements SessionStateMachine {
         head.putLong(TIMERS_OFFSET, idleTimers);
         head.putLong(EVENTS_OFFSET, events.hash());
         head.putLong(BUILD_OFFSET, isPrevious ? 1 : 0);
+        head.putLong(CHANGED_TIMERS_OFFSET, timers.hash());
         final StateSnapshot state;
         try {
             state = machine.beginSnapshot();
@@ -226,6 +231,7 @@ class ServiceMachine implements SessionStateMachine {
         snapshotIndex = appliedIndex;
         idleTimers = head.getLong(TIMERS_OFFSET);
         events.restart(head.getLong(EVENTS_OFFSET));
+        timers.restart(head.getLong(CHANGED_TIMERS_OFFSET));
         final boolean isOfPrevious = head.getLong(BUILD_OFFSET) != 0;
         try {
             machine.loadSnapshot(source);
@@ -291,8 +297,14 @@ class ServiceMachine implements SessionStateMachine {
         }
 
         @Override
-        public void useTimers(final Timers timers) {
-            machine.useTimers(timers);
+        public int timeStepMs() {
+            return machine.timeStepMs();
+        }
+
+        @Override
+        public void useTimers(final Timers newTimers) {
+            super.timers.connect(newTimers);
+            machine.useTimers(super.timers);
         }
 
         @Override

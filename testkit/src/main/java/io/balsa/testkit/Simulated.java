@@ -31,10 +31,12 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>With JUnit, {@link UnderFaults} makes each run a test of its own.
+ *
  * <p>In each run, nodes crash, pause and restart, disks get full, the network is cut, and clients come and go. The run fails if:
  *
  * <ul>
- *   <li>the result of a command, its events, or the {@link StateMachine#stateHash} after it differs between the nodes
+ *   <li>the result of a command, its events, its timers, or the {@link StateMachine#stateHash} after it differs between the nodes
  *   <li>a state differs after a snapshot was saved and loaded
  *   <li>a rejected command or a query changes the state
  *   <li>a command stops a node, or a timer, a snapshot, or the start or end of a session throws an exception
@@ -52,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * @param <R> results of both
  */
 public final class Simulated<C, Q, R> {
-    private static final int USUAL_RUNS = 20;
+    static final int USUAL_RUNS = 20;
     /** Keep a reference: otherwise, the logger is collected and created again with its default level. */
     private static final Logger NODE_EVENTS = Logger.getLogger("io.balsa");
 
@@ -131,10 +133,14 @@ public final class Simulated<C, Q, R> {
 
     /** Sets the number of runs, each with other faults. The default is 20. */
     public Simulated<C, Q, R> runs(final int count) {
+        return new Simulated<>(service, checkedRuns(count));
+    }
+
+    static int checkedRuns(final int count) {
         if (count < 1) {
             throw new IllegalArgumentException("too few runs: runs=" + count + ", min=1");
         }
-        return new Simulated<>(service, count);
+        return count;
     }
 
     /**
@@ -144,14 +150,22 @@ public final class Simulated<C, Q, R> {
      *     page that shows the run
      */
     public void check() {
+        for (long seed = 1; seed <= runs; seed++) {
+            check(seed);
+        }
+    }
+
+    /**
+     * Executes only the run of one seed, with all its faults; see {@link UnderFaults}.
+     *
+     * @throws AssertionError as above
+     */
+    public void check(final long seed) {
+        final ServiceRun run = ServiceRun.of(seed, isUpgrade());
         quietly(() -> {
-            for (long seed = 1; seed <= runs; seed++) {
-                final ServiceRun run = ServiceRun.of(seed, isUpgrade());
-                final AssertionError problem = execute(run, false);
-                if (problem != null) {
-                    final ServiceRun smallest = run.shrink(smaller -> isSame(problem, execute(smaller, false)));
-                    throw report(smallest, problem);
-                }
+            final AssertionError problem = execute(run, false);
+            if (problem != null) {
+                throw report(run.shrink(smaller -> isSame(problem, execute(smaller, false))), problem);
             }
         });
     }
@@ -213,7 +227,7 @@ public final class Simulated<C, Q, R> {
         }
         lines.add(run.faults().isEmpty() ? "faults: none needed" : "faults:");
         run.faultTexts().forEach(fault -> lines.add("  " + fault));
-        lines.add("to repeat this run, replace check() by: replay("
+        lines.add("to repeat this run, replace the call of check by: replay("
                 + run.seed()
                 + run.faults().stream().map(number -> ", " + number).collect(Collectors.joining()) + ")");
         lines.add("picture: " + writePage(run, String.join("\n", lines)));

@@ -1,5 +1,5 @@
 /**
- * Tests the state machine of a service under faults. {@link io.balsa.testkit.Simulated} is the only class to use.
+ * Tests the state machine of a service under faults. Start with {@link io.balsa.testkit.Simulated}.
  *
  * <p>Three real nodes run in simulated time, on simulated disks and networks. Nodes crash, pause and restart, disks get full, the network is
  * cut, and clients come and go. The nodes can also be upgraded from a previous build of the state machine. Each run is determined by its seed,
@@ -7,9 +7,11 @@
  *
  * <pre>
  *   Simulated        what to run, and the report about a failure
+ *   UnderFaults      for JUnit: makes each run a test of its own, with the extension SeedExtension
  *   Service          a service and its requests, and its previous build if there is one
  *   ServiceMachine   the state machine of one node: passes on each call, and reports the results
  *   SentEvents       the events that it sends to clients
+ *   ChangedTimers    the timers that it starts and stops
  *   Replicas         compares the results of all nodes
  * </pre>
  */

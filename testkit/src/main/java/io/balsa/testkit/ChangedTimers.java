@@ -1,0 +1,66 @@
+package io.balsa.testkit;
+
+import io.balsa.statemachine.StateHash;
+import io.balsa.statemachine.Timers;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Starts and stops the timers of a service, and computes a hash of these changes, to compare the replicas. */
+final class ChangedTimers implements Timers {
+    private @Nullable Timers timers;
+    private long hash;
+
+    /** Sets the timers of the node. */
+    void connect(final Timers newTimers) {
+        timers = newTimers;
+    }
+
+    @Override
+    public long timeMs() {
+        return timers().timeMs();
+    }
+
+    @Override
+    public void schedule(final long timerId, final long timeMs) {
+        final long before = hashOf(timerId);
+        timers().schedule(timerId, timeMs);
+        hash += hashOf(timerId) - before;
+    }
+
+    @Override
+    public boolean cancel(final long timerId) {
+        final long before = hashOf(timerId);
+        final boolean wasScheduled = timers().cancel(timerId);
+        hash -= before;
+        return wasScheduled;
+    }
+
+    @Override
+    public long expiryMs(final long timerId) {
+        return timers().expiryMs(timerId);
+    }
+
+    @Override
+    public int count() {
+        return timers().count();
+    }
+
+    /** Returns a hash of all changes, 0 if there are none. It is a sum, because the order of changes to different timers has no effect. */
+    long hash() {
+        return hash;
+    }
+
+    /** Sets the hash to that of a snapshot. */
+    void restart(final long newHash) {
+        hash = newHash;
+    }
+
+    private long hashOf(final long timerId) {
+        final long expiryMs = expiryMs(timerId);
+        return expiryMs == NOT_SCHEDULED ? 0 : StateHash.mix(StateHash.mix(StateHash.SEED, timerId), expiryMs);
+    }
+
+    private Timers timers() {
+        return Objects.requireNonNull(timers);
+    }
+}
