@@ -76,7 +76,8 @@ final class AlarmMachine implements TimedStateMachine {
             state.putLong(id * Long.BYTES, 0);
         } else {
             final long expiryMs = timeMs + 1 + command.index() * 31 % LONGEST_MS;
-            Objects.requireNonNull(timers).schedule(id, expiryMs);
+            // A time in the past counts as the next millisecond.
+            Objects.requireNonNull(timers).schedule(id, expiryMs == timeMs + 1 ? timeMs - LONGEST_MS : expiryMs);
             state.putLong(id * Long.BYTES, expiryMs);
         }
     }

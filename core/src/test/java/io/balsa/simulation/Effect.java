@@ -33,6 +33,8 @@ enum Effect {
     STARTED_WITH_AN_OLD_FILE,
     /** A node returned to an old build of its state machine too late, and stopped before it misinterpreted a command. */
     STOPPED_AS_TOO_OLD,
+    /** A node stopped because its state machine had no memory for a command. */
+    STOPPED_WITHOUT_MEMORY,
     /** A node started with its old id and an empty disk. */
     STARTED_WIPED,
     /** A node started with an old copy of its disk. */

@@ -39,6 +39,7 @@ class EffectsTest {
         run("ambush", 3, 7);
         run("clients", 4);
         run("clog", 13, 15);
+        run("commands", 1, 2);
         run("disk", 1, 3, 5, 7, 16);
         run("echo", 7, 17);
         run("loss", 2, 4, 5, 6, 7, 8, 11, 13, 14, 15, 17);

@@ -161,6 +161,8 @@ final class FaultInjector {
                 restartInTurn(fault, this::beforeTheCalm);
             }
             case DOWNGRADE -> restartAs(fault.node(), ProtocolVersions.FIRST, fault.durationNs());
+            case BLOCKED_COMMAND -> machine(fault).commandTrouble().blockUntil(fault.atNs() + fault.durationNs());
+            case OUT_OF_MEMORY -> machine(fault).commandTrouble().exhaustMemory();
             case ECHO -> cluster.network().echo(fault.node());
             case RETIRE -> machine(fault).retire();
             case MOVE -> move(fault);

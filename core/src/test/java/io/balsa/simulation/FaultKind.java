@@ -133,7 +133,11 @@ enum FaultKind {
      * more entries than the copy. So the copy is older than an election timeout, and every earlier leader, which the node might follow, has
      * stepped down. A node can only learn of a loss from others. If they do not know of it, the operator must replace the node, as above.
      */
-    OLD_COPY;
+    OLD_COPY,
+    /** The next command of a node does not return until the fault ends. The other threads of the node continue. */
+    BLOCKED_COMMAND,
+    /** The state machine of a node has no memory for its next command. The node must stop, and apply the command after its restart. */
+    OUT_OF_MEMORY;
 
     /** After these faults, a node no longer has everything that it acknowledged. */
     static final Set<FaultKind> LOSSES =

@@ -392,6 +392,9 @@ final class FaultPlan {
                 }
             }
         });
+        // The calm ends all other faults, but it cannot make a command return.
+        faults.removeIf(
+                fault -> fault.kind() == FaultKind.BLOCKED_COMMAND && fault.atNs() + fault.durationNs() > stormNs());
         faults.sort(Comparator.comparingLong(Fault::atNs));
         return faults;
     }

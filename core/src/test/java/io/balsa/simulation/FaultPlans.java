@@ -2,6 +2,7 @@ package io.balsa.simulation;
 
 import static io.balsa.simulation.FaultKind.BIT_ROT;
 import static io.balsa.simulation.FaultKind.BLACKOUT;
+import static io.balsa.simulation.FaultKind.BLOCKED_COMMAND;
 import static io.balsa.simulation.FaultKind.BREAK_CONNECTION;
 import static io.balsa.simulation.FaultKind.BRIDGE;
 import static io.balsa.simulation.FaultKind.CLIENT_DEAF;
@@ -28,6 +29,7 @@ import static io.balsa.simulation.FaultKind.MUTE;
 import static io.balsa.simulation.FaultKind.OLD_COPY;
 import static io.balsa.simulation.FaultKind.OLD_FILE;
 import static io.balsa.simulation.FaultKind.ONE_WAY_CUT;
+import static io.balsa.simulation.FaultKind.OUT_OF_MEMORY;
 import static io.balsa.simulation.FaultKind.PARTITION;
 import static io.balsa.simulation.FaultKind.PAUSE;
 import static io.balsa.simulation.FaultKind.READ_ERROR;
@@ -308,6 +310,13 @@ final class FaultPlans {
                     .with(SNAPSHOT, 0.3)
                     .withMinorityLeftOut()
                     .withPreferredLeader(),
+            new FaultPlan("commands", 4)
+                    .with(BLOCKED_COMMAND, 0.4)
+                    .with(BLOCKED_COMMAND, LEADING, 0.4)
+                    .with(OUT_OF_MEMORY, 0.5)
+                    .with(OUT_OF_MEMORY, LEADING, 0.3)
+                    .with(SNAPSHOT, 0.5)
+                    .withReaders(1),
             new FaultPlan("zones", 5)
                     .with(CRASH, 0.4)
                     .with(CRASH, MEMBERSHIP_APPLIED, 0.6)

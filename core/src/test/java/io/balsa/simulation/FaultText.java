@@ -66,12 +66,13 @@ final class FaultText {
                     CLIENT_PAUSE,
                     CLIENT_KILL,
                     CLIENT_RESTART,
+                    OUT_OF_MEMORY,
                     GUEST -> null;
             case PARTITION, ISOLATE -> "partition";
             case CLIENT_DEAF, ONE_WAY_CUT, BRIDGE, MUTE, BREAK_CONNECTION, DROP, REPEAT, DELAY, REORDER, ECHO, CLOG ->
                 "network";
             case PAUSE -> "pause";
-            case SLOW_NODE -> "slow";
+            case SLOW_NODE, BLOCKED_COMMAND -> "slow";
             case CLOCK_DRIFT -> "clock";
             case SYNC_ERROR, WRITE_ERROR, READ_ERROR, DISK_FULL, SLOW_SYNC -> "disk";
             case BIT_ROT, WORN_PAGE, LOST_FILE, LOST_SYNC, OLD_FILE, OLD_COPY -> "disk";

@@ -28,6 +28,9 @@ final class RegisterMachine implements StateMachine {
         /** A command was applied; {@code hash} covers all commands so far. */
         void onApplied(long index, long sessionId, long operationId, long hash);
 
+        /** A command is about to be applied. */
+        default void beforeCommand() {}
+
         /** A query is being executed. */
         default void onQuery() {}
     }
@@ -66,6 +69,7 @@ final class RegisterMachine implements StateMachine {
 
     @Override
     public void apply(final CommittedCommand command, final ResponseWriter response) {
+        listener.beforeCommand();
         final DirectBuffer buffer = command.buffer();
         final int offset = command.offset();
         final long operationId = RegisterCommand.operationId(buffer, offset);

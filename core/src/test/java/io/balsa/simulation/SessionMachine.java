@@ -81,6 +81,8 @@ final class SessionMachine implements SessionStateMachine, TimedStateMachine {
     @Override
     public void onSessionClosed(final long sessionId, final SessionEnd reason) {
         require(open.remove(sessionId), PROPERTY, "ended without being open: sessionId=%d", sessionId);
+        final long number = Objects.requireNonNull(events).send(sessionId, event, 0, Long.BYTES);
+        require(number == Events.NO_SESSION, PROPERTY, "event for a session that has ended: sessionId=%d", sessionId);
     }
 
     @Override

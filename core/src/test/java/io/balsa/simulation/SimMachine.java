@@ -26,6 +26,7 @@ final class SimMachine implements RegisterMachine.Listener {
     private final SimClock clock;
     private final NodeWatch watch;
     private final DiskTrouble diskTrouble;
+    private final CommandTrouble commandTrouble;
     private final MachineDamage damage;
     private SimDisk disk = new SimDisk();
     private NodeConfig config;
@@ -47,6 +48,7 @@ final class SimMachine implements RegisterMachine.Listener {
         diskTrouble = new DiskTrouble(cluster.effects(), () -> cluster.moments().on(Moment.READ_REFUSED, nodeId));
         damage = new MachineDamage(this, cluster, cluster.random("machine faults", nodeId));
         clock = new SimClock(cluster.scheduler(), random.between(0, 1L << 40));
+        commandTrouble = new CommandTrouble(cluster.scheduler(), clock);
         config = cluster.settings().configOf(nodeId, random);
     }
 
@@ -64,6 +66,10 @@ final class SimMachine implements RegisterMachine.Listener {
 
     DiskTrouble diskTrouble() {
         return diskTrouble;
+    }
+
+    CommandTrouble commandTrouble() {
+        return commandTrouble;
     }
 
     /** Returns the damage of the disk. */
@@ -188,6 +194,11 @@ final class SimMachine implements RegisterMachine.Listener {
                         new AlarmMachine(whole, cluster.settings().alarmsSince()),
                         cluster.settings().maxSessions())
                 : whole;
+    }
+
+    @Override
+    public void beforeCommand() {
+        commandTrouble.beforeCommand();
     }
 
     @Override
@@ -346,6 +357,7 @@ final class SimMachine implements RegisterMachine.Listener {
     /** From now on, the disk has no errors and the machine is running. */
     void heal() {
         disk.heal();
+        commandTrouble.heal();
         downUntilNs = 0;
         start();
     }
@@ -377,6 +389,9 @@ final class SimMachine implements RegisterMachine.Listener {
         cluster.trace().onFault(cluster.scheduler().nowNs(), nodeId, "crash", String.valueOf(reason.getMessage()));
         if (cause instanceof SimDisk.PowerCut) {
             reboot(survival);
+        } else if (cause instanceof CommandTrouble.NoMemory) {
+            count(Effect.STOPPED_WITHOUT_MEMORY);
+            reboot(Survival.ALL);
         } else if (cause instanceof UnknownVersionException && mayBeTooOld()) {
             count(Effect.STOPPED_AS_TOO_OLD);
             cluster.settings().holdAt(nodeId, ProtocolVersions.NONE);

@@ -326,6 +326,11 @@ final class SimSettings {
         return preferredId != 0;
     }
 
+    /** Returns the id of the node that should be leader, 0 for none. */
+    int preferredId() {
+        return preferredId;
+    }
+
     void useZones() {
         hasZones = true;
     }

@@ -165,6 +165,7 @@ final class Simulation {
                 liveness.agree();
             }
             new RestartChecker(cluster, liveness).run();
+            PreferredLeaderChecker.check(cluster);
             cluster.actingLeader().check();
             LinearizabilityChecker.check(cluster.history().operations());
             noteStates();
