@@ -24,12 +24,13 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The connection of one client. A frame that breaks the protocol ends it.
  *
- * <p>Threading: the thread of the connection, except {@link #execute}, {@link #initialWindowBytes} and {@link #isWritable}.
+ * <p>Threading: the thread of the connection, except {@link #execute}, {@link #requestSweep}, {@link #initialWindowBytes} and {@link #isWritable}.
  */
 final class GrpcConnection extends ByteToMessageDecoder {
     /** Bytes that a client may send before it must wait, on a stream and on the connection. The server reads all bytes immediately. */
@@ -60,6 +61,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
             new DefaultHttp2FrameReader(new DefaultHttp2HeadersDecoder(false, MAX_DECODED_HEADER_BYTES));
     private final Frames listener = new Frames();
     private final IntObjectMap<GrpcStream> streams = new IntObjectHashMap<>();
+    private final AtomicBoolean isSweepRequested = new AtomicBoolean();
     private int lastStreamId;
     private int receivedBytes;
     private volatile int initialWindowBytes = Http2CodecUtil.DEFAULT_WINDOW_SIZE;
@@ -84,6 +86,22 @@ final class GrpcConnection extends ByteToMessageDecoder {
     /** Runs a task on the thread of the connection, after a delay. */
     Future<?> schedule(final Runnable task, final long delayNs) {
         return channel.eventLoop().schedule(() -> run(task), delayNs, TimeUnit.NANOSECONDS);
+    }
+
+    /**
+     * Requests a sweep of the streams, unless one is still waiting. No stream can make progress while this thread stands still. So several
+     * sweeps in a row would end the calls of healthy clients.
+     */
+    void requestSweep() {
+        if (isSweepRequested.compareAndSet(false, true)) {
+            execute(this::sweep);
+        }
+    }
+
+    private void sweep() {
+        isSweepRequested.set(false);
+        List.copyOf(streams.values()).forEach(GrpcStream::sweep);
+        frames.flush();
     }
 
     private void run(final Runnable task) {
@@ -151,10 +169,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
     @Override
     public void userEventTriggered(final ChannelHandlerContext context, final Object event) {
-        if (event == GrpcServer.SWEEP) {
-            List.copyOf(streams.values()).forEach(GrpcStream::sweep);
-            frames.flush();
-        } else if (event == GrpcServer.STOP) {
+        if (event == GrpcServer.STOP) {
             end(Http2Error.NO_ERROR);
         }
     }

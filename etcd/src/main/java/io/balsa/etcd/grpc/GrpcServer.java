@@ -16,9 +16,7 @@ import java.util.function.Function;
  * <p>Threading: any thread.
  */
 public final class GrpcServer {
-    /** Events for all connections. */
-    static final Object SWEEP = new Object();
-
+    /** Event that closes a connection. */
     static final Object STOP = new Object();
 
     private static final int STOP_TIMEOUT_S = 1;
@@ -59,7 +57,12 @@ public final class GrpcServer {
     public void sweep() {
         // Streams that found no room wait for this event, too.
         if (answers.takeWasFull() || answers.isScarce() || unaryAnswers.isScarce() || requests.isScarce()) {
-            channels.forEach(channel -> channel.pipeline().fireUserEventTriggered(SWEEP));
+            for (final Channel channel : channels) {
+                final GrpcConnection connection = channel.pipeline().get(GrpcConnection.class);
+                if (connection != null) {
+                    connection.requestSweep();
+                }
+            }
         }
     }
 

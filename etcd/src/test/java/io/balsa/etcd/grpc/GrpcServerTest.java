@@ -66,11 +66,28 @@ final class GrpcServerTest implements GrpcStream.Listener {
         watch.send(new byte[ROOM_BYTES]);
         // A thread that is behind finds these tasks before the one that sends the answer.
         for (int sweep = 0; sweep < 6; sweep++) {
+            channel.eventLoop().execute(watch::sweep);
+        }
+        channel.runPendingTasks();
+
+        assertThat(watch.isCancelled()).isFalse();
+    }
+
+    /** A thread that stands still reads no window updates, so a healthy client looks like a stalled one. */
+    @Test
+    void shouldCountOneSweepWhileTheThreadOfAConnectionStandsStill() throws Exception {
+        final GrpcStream watch = open();
+        watch.send(new byte[1 << 20]);
+        channel.runPendingTasks();
+
+        for (int sweep = 0; sweep < 6; sweep++) {
             channel.eventLoop().execute(server::sweep);
         }
         channel.runPendingTasks();
 
         assertThat(watch.isCancelled()).isFalse();
+        sweepSixTimes();
+        assertThat(watch.isCancelled()).isTrue();
     }
 
     @Test
@@ -172,6 +189,7 @@ final class GrpcServerTest implements GrpcStream.Listener {
     private void sweepSixTimes() {
         for (int i = 0; i < 6; i++) {
             server.sweep();
+            channel.runPendingTasks();
         }
     }
 
