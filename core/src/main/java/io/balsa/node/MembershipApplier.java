@@ -22,20 +22,21 @@ final class MembershipApplier implements MembershipHandler {
     private final Raft raft;
     private final NodeRecovery recovery;
     private final AdminRequests adminRequests;
-    private final Zones zones;
+    private final Runnable onMembership;
     private final MembershipCodec codec = new MembershipCodec();
 
+    /** @param onMembership called after the core has received the next membership */
     MembershipApplier(
             final int nodeId,
             final Raft raft,
             final NodeRecovery recovery,
             final AdminRequests adminRequests,
-            final Zones zones) {
+            final Runnable onMembership) {
         this.nodeId = nodeId;
         this.raft = raft;
         this.recovery = recovery;
         this.adminRequests = adminRequests;
-        this.zones = zones;
+        this.onMembership = onMembership;
     }
 
     @Override
@@ -51,7 +52,7 @@ final class MembershipApplier implements MembershipHandler {
         }
         recovery.noteMembership(index, raft.status().termAt(index));
         raft.applyMembership(index, next);
-        zones.update();
+        onMembership.run();
         adminRequests.onMembership(index, before, next);
         if (!next.equals(before)) {
             NodeEvents.membershipChanged(nodeId, index, next);

@@ -299,7 +299,7 @@ final class NodeParts implements AutoCloseable {
                 recovery.log().newAppenderCursor(),
                 stateMachine,
                 new SessionTable(PartSettings.initialReplyBytes(config)),
-                new MembershipApplier(config.nodeId(), raft, recovery, adminRequests, zones),
+                new MembershipApplier(config.nodeId(), raft, recovery, adminRequests, this::onMembership),
                 reads,
                 egress,
                 gatewayId,
@@ -374,8 +374,8 @@ final class NodeParts implements AutoCloseable {
                 stageTimes);
         reports.connect(router);
         states.connect(router);
-        snapshots.connect(new SnapshotPublisher(transport, GROUP_ID), peerOrigins, zones::update);
-        return new RaftDriver(raft, router, leadership, storage, witnessRule);
+        snapshots.connect(new SnapshotPublisher(transport, GROUP_ID), peerOrigins, this::onMembership);
+        return new RaftDriver(raft, router, leadership, storage);
     }
 
     private AvailabilityCheck availabilityCheck(final ClientRequests requests, final WaitingReads reads) {
@@ -428,6 +428,12 @@ final class NodeParts implements AutoCloseable {
     private boolean isTooOld(final int peerId) {
         final boolean lacksRules = transport.version(peerId) < ProtocolVersions.neededFor(raft.membership());
         return isConnected(peerId) && (lacksRules || reports.commandVersionOf(peerId) < apply.commandVersion());
+    }
+
+    /** Called after the core has received a membership from an entry or a snapshot. */
+    private void onMembership() {
+        witnessRule.checkOwnRole();
+        zones.update();
     }
 
     /** Called on a thread that syncs the log. */

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.agrona.concurrent.Agent;
 
 /**
@@ -66,13 +65,18 @@ final class PeerIndexes implements Agent {
         }
     }
 
-    /** Returns the indexes of all known nodes. */
-    Stream<HeldIndex> all() {
-        return Arrays.stream(known);
+    /** Returns the indexes of all known nodes. The caller must not change the array. */
+    HeldIndex[] all() {
+        return known;
     }
 
-    /** Adds a node that is not known yet. */
-    HeldIndex add(final int peerId) {
+    /** Returns the index of a node, and adds the node if it is not known yet. */
+    HeldIndex of(final int peerId) {
+        for (final HeldIndex peer : known) {
+            if (peer.nodeId == peerId) {
+                return peer;
+            }
+        }
         final HeldIndex added = new HeldIndex(peerId, 0);
         final HeldIndex[] more = Arrays.copyOf(known, known.length + 1);
         more[more.length - 1] = added;

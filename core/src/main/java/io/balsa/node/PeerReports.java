@@ -5,7 +5,7 @@ import io.balsa.log.SyncPolicy;
 import io.balsa.network.IndexReportHandler;
 import io.balsa.network.PeerOrigins;
 import io.balsa.network.PeerPublisher;
-import java.util.Arrays;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,7 @@ final class PeerReports implements IndexReportHandler {
         private final PeerIndexes.HeldIndex held;
         private long heardIndex;
         private int commandVersion = UNHEARD;
-        private long toldIndex;
+        private long toldIndex = UNTOLD;
 
         Peer(final PeerIndexes.HeldIndex held) {
             nodeId = held.nodeId();
@@ -55,7 +55,9 @@ final class PeerReports implements IndexReportHandler {
      */
     private final boolean promises;
 
-    private Peer[] known;
+    /** The peers that have connected since the start, by id. */
+    private final Int2ObjectHashMap<Peer> byId = new Int2ObjectHashMap<>();
+
     private @Nullable PeerPublisher peers;
     private long ownIndex;
     private long ticks;
@@ -75,7 +77,6 @@ final class PeerReports implements IndexReportHandler {
         ownCommandVersion = commandVersion;
         ticksBetween = config.getInt(NodeSetting.ELECTION_TICKS);
         promises = config.syncPolicy() != SyncPolicy.NEVER;
-        known = indexes.all().map(Peer::new).toArray(Peer[]::new);
     }
 
     /** Sets the connection to the other nodes. Called before the first duty cycle. */
@@ -89,7 +90,11 @@ final class PeerReports implements IndexReportHandler {
         ownIndex = promises ? durablyCommittedIndex : 0;
         ticks++;
         final boolean isDue = ticks % ticksBetween == 0;
-        for (final Peer peer : known) {
+        for (final PeerIndexes.HeldIndex held : indexes.all()) {
+            final Peer peer = byId.get(held.nodeId());
+            if (peer == null) {
+                continue;
+            }
             remember(peer);
             if (peer.toldIndex == UNTOLD || (isDue && peer.toldIndex < ownIndex)) {
                 tell(peer);
@@ -102,15 +107,8 @@ final class PeerReports implements IndexReportHandler {
 
     @Override
     public void onPeerConnected(final int peerId) {
-        Peer peer = peer(peerId);
-        if (peer == null) {
-            peer = new Peer(indexes.add(peerId));
-            known = Arrays.copyOf(known, known.length + 1);
-            known[known.length - 1] = peer;
-        }
-        peer.toldIndex = UNTOLD;
-        peer.heardIndex = 0;
-        peer.commandVersion = UNHEARD;
+        final Peer peer = new Peer(indexes.of(peerId));
+        byId.put(peerId, peer);
         zones.set(peerId, 0);
         tell(peer);
     }
@@ -129,7 +127,7 @@ final class PeerReports implements IndexReportHandler {
 
     /** Returns the newest command version that a peer can apply. Negative if it has not reported one on the current connection. */
     int commandVersionOf(final int peerId) {
-        final Peer peer = peer(peerId);
+        final Peer peer = byId.get(peerId);
         return peer == null ? UNHEARD : peer.commandVersion;
     }
 
@@ -151,7 +149,7 @@ final class PeerReports implements IndexReportHandler {
     @Override
     public void onIndexReport(
             final int from, final long heldIndex, final long rememberedIndex, final int commandVersion) {
-        final Peer peer = peer(from);
+        final Peer peer = byId.get(from);
         if (peer != null) {
             peer.commandVersion = commandVersion;
             peer.heardIndex = heldIndex;
@@ -168,14 +166,5 @@ final class PeerReports implements IndexReportHandler {
         if (peer.heardIndex > peer.held.get() && origins.isSame(peer.nodeId)) {
             peer.held.set(peer.heardIndex);
         }
-    }
-
-    private @Nullable Peer peer(final int peerId) {
-        for (final Peer peer : known) {
-            if (peer.nodeId == peerId) {
-                return peer;
-            }
-        }
-        return null;
     }
 }

@@ -14,19 +14,12 @@ final class RaftDriver {
     private final RaftOutput output;
     private final LeadershipNotice leadership;
     private final RaftStorage storage;
-    private final WitnessRule witnessRule;
 
-    RaftDriver(
-            final Raft raft,
-            final RaftOutput output,
-            final LeadershipNotice leadership,
-            final RaftStorage storage,
-            final WitnessRule witnessRule) {
+    RaftDriver(final Raft raft, final RaftOutput output, final LeadershipNotice leadership, final RaftStorage storage) {
         this.raft = raft;
         this.output = output;
         this.leadership = leadership;
         this.storage = storage;
-        this.witnessRule = witnessRule;
     }
 
     /**
@@ -43,17 +36,15 @@ final class RaftDriver {
     }
 
     /**
-     * Executes the outputs of the core, and returns the amount of work. Three steps come first:
+     * Executes the outputs of the core, and returns the amount of work. Two steps come first:
      *
      * <ul>
-     *   <li>A witness stops if the core could make it a candidate.
      *   <li>Listeners learn that this node may lose leadership, because a message may help to elect another node.
      *   <li>The mark of a loss is removed if this node may vote again. The leader may learn from a message that this node has all entries. The
      *       cluster may then need its vote, even after a crash.
      * </ul>
      */
     int drain(final long nowNs) {
-        witnessRule.checkOwnRole();
         leadership.update(nowNs);
         storage.noteVoting(raft.status().mayVote());
         return raft.drain(output) ? 1 : 0;

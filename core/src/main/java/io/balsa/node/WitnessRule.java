@@ -47,6 +47,7 @@ final class WitnessRule {
         this.raft = raft;
         this.versionOf = versionOf;
         this.isWitness = isWitness;
+        checkOwnRole();
     }
 
     /** Rejects settings that a witness cannot have. */
@@ -72,7 +73,7 @@ final class WitnessRule {
         }
     }
 
-    /** Stops a witness that the core would let become leader, with a log that lacks the commands. Called before each drain of the core. */
+    /** Stops a witness that the core would let become leader, with a log that lacks the commands. Called whenever the core gets a membership. */
     void checkOwnRole() {
         if (isThisWitness && isFullVoter(raft.membership(), nodeId)) {
             throw new IllegalStateException(

@@ -185,6 +185,24 @@ class WitnessNodeTest {
     }
 
     @Test
+    void shouldStopAWitnessWhoseSnapshotNamesItAFullVoter() {
+        final Consumer<NodeConfig.Builder> emptied = WITNESS.andThen(config -> config.dataDirectory(Path.of("/empty")));
+        restart(3, FULL);
+        cluster.change(MembershipChange.of(Operation.ADD_VOTER, 3));
+        cluster.stop(3);
+        write(MANY_COMMANDS);
+
+        cluster.start(3, emptied);
+
+        assertThatThrownBy(() -> cluster.await(() -> false))
+                .rootCause()
+                .hasMessageContaining("its id belongs or belonged to a full node");
+        cluster.stop(3);
+        assertThatThrownBy(() -> cluster.start(3, emptied))
+                .hasMessageContaining("its id belongs or belonged to a full node");
+    }
+
+    @Test
     void shouldRejectSettingsThatAWitnessCannotHave() {
         cluster.stop(3);
 
