@@ -19,10 +19,12 @@ public final class ChangeException extends RuntimeException {
 
     /** The change was rejected. */
     static ChangeException refused(final String what, final int nodeId, final int refusal, final int leaderId) {
-        return new ChangeException(
-                what + " refused: nodeId=" + nodeId + ", reason=" + Refusal.name(refusal) + ", leaderId=" + leaderId
-                        + advice(refusal),
-                refusal);
+        return new ChangeException(head(what, nodeId, refusal) + ", leaderId=" + leaderId + advice(refusal), refusal);
+    }
+
+    /** @param nodeId id of the node that was asked, which need not be the node that the change is about */
+    private static String head(final String what, final int nodeId, final int refusal) {
+        return what + " refused by node " + nodeId + ": reason=" + Refusal.name(refusal);
     }
 
     private static String advice(final int refusal) {
@@ -37,15 +39,14 @@ public final class ChangeException extends RuntimeException {
 
     /** The change was rejected. The details end with what to do. */
     static ChangeException explained(final String what, final int nodeId, final int refusal, final String details) {
-        return new ChangeException(
-                what + " refused: nodeId=" + nodeId + ", reason=" + Refusal.name(refusal) + ", " + details, refusal);
+        return new ChangeException(head(what, nodeId, refusal) + ", " + details, refusal);
     }
 
     /** The change was rejected because a new voter is not connected. */
     static ChangeException absent(final String what, final int nodeId, final int absentId) {
         return new ChangeException(
-                what + " refused: nodeId=" + nodeId + ", reason=" + Refusal.name(Refusal.NOT_CONNECTED) + ", absentId="
-                        + absentId + "; start that node first, then add it",
+                head(what, nodeId, Refusal.NOT_CONNECTED) + ", absentId=" + absentId
+                        + "; start that node first, then add it",
                 Refusal.NOT_CONNECTED);
     }
 
@@ -56,7 +57,7 @@ public final class ChangeException extends RuntimeException {
      */
     static ChangeException needed(final String what, final int nodeId, final int refusal, final int neededId) {
         return new ChangeException(
-                what + " refused: nodeId=" + nodeId + ", reason=" + Refusal.name(refusal) + ", neededId=" + neededId
+                head(what, nodeId, refusal) + ", neededId=" + neededId
                         + "; the remaining voters would have no majority without that node: "
                         + (refusal == Refusal.NOT_CONNECTED ? "start it" : "wait until it has caught up")
                         + ", or remove it first",
@@ -66,7 +67,7 @@ public final class ChangeException extends RuntimeException {
     /** The change was rejected because a new node cannot apply the active command version. */
     static ChangeException tooOld(final String what, final int nodeId, final int tooOldId) {
         return new ChangeException(
-                what + " refused: nodeId=" + nodeId + ", reason=" + Refusal.name(Refusal.TOO_OLD) + ", tooOldId="
+                head(what, nodeId, Refusal.TOO_OLD) + ", tooOldId="
                         + tooOldId + "; start that node with the release that the others run, and without"
                         + " max.command.version, then add it",
                 Refusal.TOO_OLD);
@@ -79,7 +80,7 @@ public final class ChangeException extends RuntimeException {
      */
     static ChangeException zones(final String what, final int nodeId, final boolean isNeeded, final String zones) {
         return new ChangeException(
-                what + " refused: nodeId=" + nodeId + ", reason=" + Refusal.name(Refusal.ZONES) + ", zone by node="
+                head(what, nodeId, Refusal.ZONES) + ", zone by node="
                         + zones
                         + (isNeeded
                                 ? "; commits need running voters in two zones: start or add a voter in another zone, or lift the rule"
@@ -90,22 +91,22 @@ public final class ChangeException extends RuntimeException {
     /** The change has failed because another change has removed the new voter. */
     static ChangeException overruled(final String what, final int nodeId) {
         return new ChangeException(
-                what + " refused: nodeId=" + nodeId
-                        + ", reason=another change has removed the new voter; check the membership, then add it again",
+                what + " refused by node " + nodeId
+                        + ": reason=another change has removed the new voter; check the membership, then add it again",
                 Refusal.NOT_CAUGHT_UP);
     }
 
     /** The request was rejected because the node has stopped. */
     static ChangeException stopped(final int nodeId) {
         return new ChangeException(
-                "request refused: nodeId=" + nodeId + ", reason=the node has stopped; ask the current leader",
+                "request refused by node " + nodeId + ": reason=the node has stopped; ask the current leader",
                 Refusal.NOT_LEADER);
     }
 
     /** The outcome is unknown: the change is in the log, and another leader decides whether it stays there. */
     static ChangeException unknown(final String what, final int nodeId, final String why) {
         return new ChangeException(
-                what + " may or may not take effect: nodeId=" + nodeId + ", reason=" + why
+                what + " may or may not take effect: reportedBy=" + nodeId + ", reason=" + why
                         + "; check the membership on the current leader",
                 0);
     }

@@ -58,7 +58,7 @@ class ChangeRequestsTest {
             final int leaderId = cluster.leaderId();
             return leaderId != 0
                     && String.valueOf(catchThrowable(() -> change(ClusterOperation.REMOVE, leaderId)))
-                            .contains("refused: nodeId=" + leaderId + ", reason=NOT_CONNECTED, neededId=3");
+                            .contains("refused by node " + leaderId + ": reason=NOT_CONNECTED, neededId=3");
         });
     }
 
