@@ -292,10 +292,12 @@ final class MemberConnection implements AutoCloseable {
         if (count > 0) {
             silence.onReceived(nowNs);
         }
-        if (phase == Phase.GREETING && connection.needsTls()) {
-            // While a cluster changes to TLS or back, another member may still accept this client.
-            final boolean isLast = problems.endWith(NodeConnection.NEEDS_TLS, config.members(), address);
-            onRefused(config.isPlain() && isLast, NodeConnection.NEEDS_TLS);
+        final WrongPort wrong = phase == Phase.GREETING ? connection.wrongPort() : null;
+        if (wrong != null) {
+            // Another member may still accept this client, for example while a cluster changes to TLS or back.
+            final MemberAddress node = Objects.requireNonNull(address);
+            onRefused(wrong.isFinalFor(config) && problems.areWrongPorts(config.members(), node), wrong.text());
+            problems.markWrongPort(node);
         } else {
             messages.read();
         }

@@ -1,6 +1,8 @@
 package io.balsa.client;
 
 import io.balsa.codec.BufferAccess;
+import io.balsa.codec.WireFrame;
+import io.balsa.codec.sbe.peer.MessageHeaderDecoder;
 import io.balsa.link.Link;
 import io.balsa.link.ReceiveBuffer;
 import io.balsa.link.SendBuffer;
@@ -18,6 +20,7 @@ import java.nio.channels.UnresolvedAddressException;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.Objects;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,11 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeConnection implements AutoCloseable {
     /** Reason to report if the other side closes a new connection without a message. */
-    static final String NO_GREETING = "closed without a greeting, as the port for other nodes does";
+    static final String NO_GREETING = "closed without a greeting, as the port for other nodes does in older releases";
 
-    static final String NEEDS_TLS =
-            "the node requires TLS, and this client has connected without it; set tls.mode and the"
-                    + " files of a certificate: for the scripts in the file that BALSA_TLS names, in a program with ClientConfig.Builder.tls";
+    private static final int SCHEMA_ID_OFFSET = WireFrame.HEADER_LENGTH + MessageHeaderDecoder.schemaIdEncodingOffset();
 
     private final Selector selector;
     private final ReceiveBuffer receiveBuffer;
@@ -108,10 +109,18 @@ final class NodeConnection implements AutoCloseable {
         return receiveBuffer.fill(link());
     }
 
-    /** Returns whether the node has answered that it requires TLS. Valid only before the first message of a connection. */
-    boolean needsTls() {
-        return receiveBuffer.available() >= Integer.BYTES
-                && TlsRecord.isRejection(receiveBuffer.buffer().getInt(receiveBuffer.offset(), ByteOrder.BIG_ENDIAN));
+    /** Returns why the port cannot serve this client, or null if it has not said so. Valid only before the first message of a connection. */
+    @Nullable
+    WrongPort wrongPort() {
+        final DirectBuffer bytes = receiveBuffer.buffer();
+        final int offset = receiveBuffer.offset();
+        final int length = receiveBuffer.available();
+        if (length >= Integer.BYTES && TlsRecord.isRejection(bytes.getInt(offset, ByteOrder.BIG_ENDIAN))) {
+            return WrongPort.NEEDS_TLS;
+        }
+        final boolean isPeerMessage = length >= SCHEMA_ID_OFFSET + Short.BYTES
+                && bytes.getShort(offset + SCHEMA_ID_OFFSET, ByteOrder.LITTLE_ENDIAN) == MessageHeaderDecoder.SCHEMA_ID;
+        return isPeerMessage ? WrongPort.FOR_NODES : null;
     }
 
     /** Writes as much as the link accepts. */

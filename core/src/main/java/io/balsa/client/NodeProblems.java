@@ -1,10 +1,11 @@
 package io.balsa.client;
 
 import io.balsa.link.MemberAddress;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
  * The problems of a client with the nodes that it tried, for messages.
@@ -15,23 +16,29 @@ final class NodeProblems {
     /** The last problem with each node since a suitable node was found. */
     private final Map<MemberAddress, String> byNode = new LinkedHashMap<>();
 
+    private final Set<MemberAddress> wrongPorts = new HashSet<>();
     private String last = "";
 
     void add(final MemberAddress node, final String problem) {
         last = node + " " + problem;
         byNode.put(node, last);
+        wrongPorts.remove(node);
     }
 
     /** A suitable node was found. */
     void onFound() {
         byNode.clear();
+        wrongPorts.clear();
     }
 
-    /** Returns whether the last problem with each of some nodes, except one, ends with a text. */
-    boolean endWith(final String text, final List<MemberAddress> nodes, final @Nullable MemberAddress except) {
-        return nodes.stream()
-                .allMatch(node ->
-                        node.equals(except) || byNode.getOrDefault(node, "").endsWith(text));
+    /** Records that the last problem with a node was a {@link WrongPort}. */
+    void markWrongPort(final MemberAddress node) {
+        wrongPorts.add(node);
+    }
+
+    /** Returns whether the last problem with each of some nodes, except one, was a {@link WrongPort}. */
+    boolean areWrongPorts(final List<MemberAddress> nodes, final MemberAddress except) {
+        return nodes.stream().allMatch(node -> node.equals(except) || wrongPorts.contains(node));
     }
 
     /** Returns the last problem so far; empty if there was none. */

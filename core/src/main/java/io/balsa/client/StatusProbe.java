@@ -274,8 +274,9 @@ public final class StatusProbe implements AutoCloseable {
         if (connection.receive() < 0) {
             throw new IOException(heard ? "closed by the node" : NodeConnection.NO_GREETING);
         }
-        if (!heard && connection.needsTls()) {
-            throw new IOException(NodeConnection.NEEDS_TLS);
+        final WrongPort wrongPort = heard ? null : connection.wrongPort();
+        if (wrongPort != null) {
+            throw new IOException(wrongPort.text());
         }
         final ReceiveBuffer received = connection.receiveBuffer();
         int length = received.next();

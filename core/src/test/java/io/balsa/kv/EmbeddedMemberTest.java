@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.ConnectionRefusedException;
+import io.balsa.client.StatusProbe;
 import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
 import io.balsa.testing.Background;
@@ -50,13 +52,28 @@ class EmbeddedMemberTest {
     @Test
     void shouldIdentifyThePeerPortWhenAClientConnectsToIt() {
         start(1);
+        final String peerPort = "127.0.0.1:" + members.get(0).peerPort();
+
+        assertThatThrownBy(() -> KvClient.connect(ClientConfig.of(peerPort)))
+                .isInstanceOf(ConnectionRefusedException.class)
+                .hasMessageContaining("this is the port for other nodes");
+        assertThatThrownBy(() -> StatusProbe.ask(peerPort, 0, Duration.ofMinutes(1)))
+                .hasMessageContaining("this is the port for other nodes");
+    }
+
+    @Test
+    void shouldTryTheOtherAddressesWhenOnlyTheFirstIsAPeerPort() {
+        start(1);
+        start(2);
         final ClientConfig config = ClientConfig.builder()
-                .members("127.0.0.1:" + members.get(0).peerPort())
-                .requestTimeout(Duration.ofSeconds(2))
+                .members("127.0.0.1:" + members.get(0).peerPort() + ","
+                        + members.get(1).clientAddress())
+                .requestTimeout(Duration.ofMinutes(1))
                 .build();
 
-        assertThatThrownBy(() -> KvClient.connect(config))
-                .hasMessageContaining("closed without a greeting, as the port for other nodes does");
+        try (KvClient client = KvClient.connect(config)) {
+            assertThat(client.get(bytes("a"))).isNull();
+        }
     }
 
     private KvClient start(final int nodeId) {

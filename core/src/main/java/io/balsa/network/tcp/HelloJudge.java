@@ -1,5 +1,9 @@
 package io.balsa.network.tcp;
 
+import io.balsa.codec.ClientFrame;
+import io.balsa.codec.WireFrame;
+import io.balsa.codec.sbe.client.ClientHelloDecoder;
+import io.balsa.codec.sbe.client.MessageHeaderDecoder;
 import io.balsa.codec.sbe.peer.HelloDecoder;
 import io.balsa.codec.sbe.peer.IntroductionDecoder;
 import io.balsa.monitoring.LoggedReasons;
@@ -36,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class HelloJudge {
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    private static final String CLIENT = "a client has connected to the port for other nodes; give it the client port";
+    /** Upper limit for the bytes that a client sends before it waits for an answer. */
+    private static final int CLIENT_GREETING_BYTES = 1024;
 
     private final Handshake handshake;
     private final Int2ObjectHashMap<PeerLink> links;
@@ -109,10 +116,24 @@ final class HelloJudge {
     }
 
     /** A connection has not begun with a Hello. */
-    void onNoHello(final SocketChannel channel, final HandshakeReader message) {
+    void onNoHello(final SocketChannel channel, final HandshakeReader message) throws IOException {
         if (TlsRecord.isHandshake(message.buffer().getShort(0, ByteOrder.BIG_ENDIAN))) {
             report(channel, "the other side uses TLS, but tls.mode of this node is OFF");
+        } else if (isClient(channel, message)) {
+            // Without an answer, the client could not distinguish this port from a node that is stopping.
+            report(channel, CLIENT);
+            write(channel, handshake.refused(CLIENT));
         }
+    }
+
+    /** Reads the whole greeting, because a socket that is closed with unread bytes sends a reset. The client could then miss the answer. */
+    private static boolean isClient(final SocketChannel channel, final HandshakeReader message) throws IOException {
+        if (WireFrame.length(message.buffer(), 0) != ClientFrame.HEAD_LENGTH + ClientHelloDecoder.BLOCK_LENGTH) {
+            return false;
+        }
+        final ByteBuffer rest = ByteBuffer.allocate(CLIENT_GREETING_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        channel.read(rest);
+        return rest.getShort(MessageHeaderDecoder.schemaIdEncodingOffset()) == ClientHelloDecoder.SCHEMA_ID;
     }
 
     private String noCommonVersion(final ProtocolVersions spoken) {

@@ -56,8 +56,8 @@ final class InboundHandshake implements Consumer<SelectionKey> {
             switch (hello.readFrom(current)) {
                 case INCOMPLETE -> {}
                 case ENDED, MALFORMED -> {
-                    countBad();
                     judge.onNoHello(current, hello);
+                    countBad();
                     end();
                 }
                 case COMPLETE -> {

@@ -1,0 +1,25 @@
+package io.balsa.client;
+
+/** The reason why a port cannot serve this client. The first answer of the port shows it. */
+enum WrongPort {
+    NEEDS_TLS(
+            "the node requires TLS, and this client has connected without it; set tls.mode and the"
+                    + " files of a certificate: for the scripts in the file that BALSA_TLS names, in a program with ClientConfig.Builder.tls"),
+    FOR_NODES("this is the port for other nodes; use the client port, which is the second port of a member");
+
+    private final String text;
+
+    WrongPort(final String text) {
+        this.text = text;
+    }
+
+    /** Returns what is wrong, and what to do. */
+    String text() {
+        return text;
+    }
+
+    /** Returns whether a further attempt would end in the same way. If TLS is optional, the client uses it in the next attempt. */
+    boolean isFinalFor(final ClientConfig config) {
+        return this == FOR_NODES || config.isPlain();
+    }
+}
