@@ -23,6 +23,8 @@ public final class TlsRecord {
     /** The fatal alert "unexpected message" (RFC 8446, section 6), with which a node answers a plain connection. */
     private static final byte[] REJECTION = {21, 3, 3, 0, 2, 2, 10};
 
+    private static final int REJECTION_START = rejection().getInt();
+
     private TlsRecord() {}
 
     /** Returns the record that tells the other side of a plain connection that TLS is required. */
@@ -37,7 +39,7 @@ public final class TlsRecord {
      * @param first the first four bytes as a big-endian number
      */
     public static boolean isRejection(final int first) {
-        return first == rejection().getInt();
+        return first == REJECTION_START;
     }
 
     /**

@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
@@ -155,6 +156,26 @@ class TlsSocketTest {
         final Echo echo = serve(node);
         try (Caller caller = new Caller(TlsConfig.ofContext(TlsMode.REQUIRED, context()), echo)) {
             caller.exchange(new Random(7), 100);
+        }
+    }
+
+    /** The engine of Conscrypt has no tasks. To imitate it, the test runs the task before the stream can see it. */
+    @Test
+    void shouldNoticeTheFirstMessageWhenTheEngineHasNoTasks() throws IOException {
+        final ByteBuffer hello = ByteBuffer.allocate(MEBIBYTE);
+        TlsSockets.newEngine(context(), true).wrap(ByteBuffer.allocate(0), hello);
+        final SSLEngine engine = TlsSockets.newEngine(context(), false);
+        engine.beginHandshake();
+        try (Caller plain = new Caller(TlsConfig.OFF, serve(TlsConfig.OFF))) {
+            final TlsStream stream = new TlsStream(engine, plain.socket, ByteBuffer.allocate(0));
+            stream.shakeHands();
+            assertThat(stream.hasMessage()).isFalse();
+
+            engine.unwrap(hello.flip(), ByteBuffer.allocate(MEBIBYTE));
+            engine.getDelegatedTask().run();
+            stream.shakeHands();
+
+            assertThat(stream.hasMessage()).isTrue();
         }
     }
 
