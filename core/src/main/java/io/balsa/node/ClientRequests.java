@@ -24,6 +24,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles client requests: appends commands to the log at the index that {@link Raft#propose} gives them, and queues queries.
@@ -64,6 +65,9 @@ final class ClientRequests implements IngressHandler {
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
     private final UnsafeBuffer sessionOpen = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
+    /** Text for the rejection of all reads, on a witness or a closing node. Null on any other node. */
+    private @Nullable UnsafeBuffer whyNoReads;
+
     private boolean closing;
     private boolean diskFull;
     /** Length of the longest frame that did not fit since the disk became full. */
@@ -72,7 +76,7 @@ final class ClientRequests implements IngressHandler {
     private boolean othersFull;
 
     ClientRequests(
-            final int nodeId,
+            final NodeConfig config,
             final Raft raft,
             final LogStore log,
             final Transport transport,
@@ -81,7 +85,8 @@ final class ClientRequests implements IngressHandler {
             final EgressRing egress,
             final ApplyAgent apply,
             final LeaderClock clock) {
-        this.nodeId = nodeId;
+        nodeId = config.nodeId();
+        whyNoReads = config.isOn(NodeSetting.WITNESS) ? NO_STATE : null;
         this.raft = raft;
         this.log = log;
         this.transport = transport;
@@ -107,6 +112,7 @@ final class ClientRequests implements IngressHandler {
     /** Rejects all further requests, because the node will be closed. */
     void close() {
         closing = true;
+        whyNoReads = EMPTY;
     }
 
     @Override
@@ -215,13 +221,13 @@ final class ClientRequests implements IngressHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        if (proof.isWitness()) {
+        if (whyNoReads != null) {
             return refuseRead(connectionId, correlationId);
         }
-        if (!closing && proof.covers(maxAgeNs)) {
+        if (proof.covers(maxAgeNs)) {
             return apply.tryAnswer(connectionId, correlationId, buffer, offset, length);
         }
-        if (closing || maxAgeNs < 0) {
+        if (maxAgeNs < 0) {
             return onQuery(connectionId, correlationId, buffer, offset, length);
         }
         final boolean canBeProven = proof.canAsk() && !apply.isAwaitingRestore();
@@ -284,16 +290,19 @@ final class ClientRequests implements IngressHandler {
 
     /** Returns whether this node can serve reads. A follower asks its leader to confirm reads (dissertation, 6.4). */
     private boolean canRead() {
-        return !closing && !proof.isWitness() && proof.canAsk();
+        return whyNoReads == null && proof.canAsk();
     }
 
     private boolean refuseRead(final long connectionId, final long correlationId) {
-        final int version = closing ? ProtocolVersions.NONE : transport.version(raft.leaderId());
-        final boolean isOldVersion = version != ProtocolVersions.NONE && version < ProtocolVersions.FOLLOWER_READS;
-        final UnsafeBuffer reason = proof.isWitness() ? NO_STATE : isOldVersion ? OLD_VERSION : EMPTY;
+        final UnsafeBuffer reason = whyNoReads != null ? whyNoReads : isLeaderTooOld() ? OLD_VERSION : EMPTY;
         // This is also the answer of a leader that cannot confirm reads: the client then looks for another one.
         final ResponseStatus status = closing ? refusal() : ResponseStatus.NOT_LEADER;
         return egress.offerReply(connectionId, correlationId, status.code(), reason, 0, reason.capacity());
+    }
+
+    private boolean isLeaderTooOld() {
+        final int version = transport.version(raft.leaderId());
+        return version != ProtocolVersions.NONE && version < ProtocolVersions.FOLLOWER_READS;
     }
 
     /**

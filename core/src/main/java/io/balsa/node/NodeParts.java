@@ -344,13 +344,13 @@ final class NodeParts implements AutoCloseable {
 
     private WaitingReads waitingReads(final Environment environment, final ReadQueue reads) {
         return new WaitingReads(
-                reads, snapshots.requests(), new StateProof(environment.clock(), raft, transport, apply, isWitness()));
+                reads, snapshots.requests(), new StateProof(environment.clock(), raft, transport, apply));
     }
 
     private ClientRequests requests(
             final WaitingReads reads, final ChangeRequests changes, final EgressRing egress, final LeaderClock clock) {
         return new ClientRequests(
-                config.nodeId(), raft, recovery.log(), transport, reads, changes, egress, apply, clock);
+                config, raft, recovery.log(), transport, reads, changes, egress, apply, clock);
     }
 
     private ClientTraffic traffic(

@@ -24,7 +24,6 @@ final class StateProof {
     private final Raft raft;
     private final Transport transport;
     private final ApplyAgent apply;
-    private final boolean isWitness;
 
     /** Whether there was a proof since the start of the node. */
     private boolean isProven;
@@ -39,13 +38,7 @@ final class StateProof {
     /** Whether the current leader has not confirmed reads for a long time. */
     private boolean isOverdue;
 
-    StateProof(
-            final NanoClock clock,
-            final Raft raft,
-            final Transport transport,
-            final ApplyAgent apply,
-            final boolean isWitness) {
-        this.isWitness = isWitness;
+    StateProof(final NanoClock clock, final Raft raft, final Transport transport, final ApplyAgent apply) {
         this.clock = clock;
         this.raft = raft;
         this.transport = transport;
@@ -62,11 +55,6 @@ final class StateProof {
                 && (raft.isLeader()
                         || (transport.version(raft.leaderId()) >= ProtocolVersions.FOLLOWER_READS
                                 && raft.status().mayAnswer()));
-    }
-
-    /** Returns whether this node is a witness, which has no state and must reject all reads. */
-    boolean isWitness() {
-        return isWitness;
     }
 
     /** The leader has not confirmed reads for a long time. The core still asks it, so that this node learns when it can. */
