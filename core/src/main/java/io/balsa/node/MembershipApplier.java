@@ -6,7 +6,6 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChanger;
-import io.balsa.consensus.membership.MembershipRefusedException;
 import org.agrona.DirectBuffer;
 
 /**
@@ -44,12 +43,7 @@ final class MembershipApplier implements MembershipHandler {
         final MembershipChange change =
                 length == 0 ? MembershipChange.leaveJoint() : codec.decode(buffer, offset, length);
         final Membership before = raft.membership();
-        Membership next;
-        try {
-            next = MembershipChanger.apply(before, change);
-        } catch (final MembershipRefusedException e) {
-            next = before;
-        }
+        final Membership next = MembershipChanger.applyIfAllowed(before, change);
         recovery.noteMembership(index, raft.status().termAt(index));
         raft.applyMembership(index, next);
         onMembership.run();

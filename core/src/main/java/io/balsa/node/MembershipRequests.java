@@ -9,7 +9,6 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.consensus.membership.MembershipChanger;
-import io.balsa.consensus.membership.MembershipRefusedException;
 import io.balsa.consensus.progress.Progress;
 import io.balsa.consensus.progress.ProgressState;
 import io.balsa.consensus.quorum.JointQuorum;
@@ -37,7 +36,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class MembershipRequests {
     private static final String CHANGE = "membership change";
-    private static final int[] NO_NODES = {};
 
     /** A change that is in the log and not complete yet. */
     private record Change(long index, long term, CompletableFuture<Membership> done) {}
@@ -158,12 +156,7 @@ final class MembershipRequests {
      */
     private int neededId(final MembershipChange wanted, final IntPredicate isAvailable) {
         final Membership now = raft.membership();
-        final Membership next;
-        try {
-            next = MembershipChanger.apply(now, wanted);
-        } catch (final MembershipRefusedException e) {
-            return 0;
-        }
+        final Membership next = MembershipChanger.applyIfAllowed(now, wanted);
         long availableMask = 0;
         int missingId = 0;
         for (int slot = 0; slot < next.memberCount(); slot++) {
@@ -192,13 +185,9 @@ final class MembershipRequests {
     /** Returns the new voters of a change. Returns none if the change is not possible, because the core reports the reason later. */
     private int[] newVoters(final MembershipChange wanted) {
         final Membership now = raft.membership();
-        try {
-            return Arrays.stream(MembershipChanger.apply(now, wanted).voters())
-                    .filter(voterId -> voterId != nodeId && !now.isVoter(voterId))
-                    .toArray();
-        } catch (final MembershipRefusedException e) {
-            return NO_NODES;
-        }
+        return Arrays.stream(MembershipChanger.applyIfAllowed(now, wanted).voters())
+                .filter(voterId -> voterId != nodeId && !now.isVoter(voterId))
+                .toArray();
     }
 
     /** Continues the changes that wait for new voters. Returns the number of changes that no longer wait. */

@@ -6,7 +6,6 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Transition;
 import io.balsa.consensus.membership.MembershipChanger;
-import io.balsa.consensus.membership.MembershipRefusedException;
 import io.balsa.network.ProtocolVersions;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
@@ -87,7 +86,7 @@ final class WitnessRule {
     @Nullable
     ChangeException objection(final MembershipChange change) {
         final Membership now = raft.membership();
-        final Membership next = after(change);
+        final Membership next = MembershipChanger.applyIfAllowed(now, change);
         final int[] newIds = IntStream.of(next.voters())
                 .filter(voterId -> !now.isVoter(voterId))
                 .toArray();
@@ -134,7 +133,7 @@ final class WitnessRule {
     /** Returns the form of a change that is safe now. While witnesses remain, a full voter leaves only through a joint membership. */
     MembershipChange safeForm(final MembershipChange change) {
         final Membership now = raft.membership();
-        final Membership next = after(change);
+        final Membership next = MembershipChanger.applyIfAllowed(now, change);
         final boolean losesFullVoter =
                 IntStream.of(now.voters()).anyMatch(voterId -> isFullVoter(now, voterId) && !next.isVoter(voterId));
         return losesFullVoter && next.witnessMask() != 0
@@ -143,15 +142,6 @@ final class WitnessRule {
                         .transition(Transition.IMPLICIT)
                         .build()
                 : change;
-    }
-
-    /** Returns the current membership if the change is not possible, because the core reports the reason later. */
-    private Membership after(final MembershipChange change) {
-        try {
-            return MembershipChanger.apply(raft.membership(), change);
-        } catch (final MembershipRefusedException e) {
-            return raft.membership();
-        }
     }
 
     private static boolean isFullVoter(final Membership membership, final int memberId) {

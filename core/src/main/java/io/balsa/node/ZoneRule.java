@@ -4,7 +4,6 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChanger;
-import io.balsa.consensus.membership.MembershipRefusedException;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
@@ -41,12 +40,7 @@ final class ZoneRule {
     /** Returns whether the zones of the running members allow a change. It must not stop all commits. */
     boolean allows(final MembershipChange change) {
         final Membership now = raft.membership();
-        final Membership next;
-        try {
-            next = MembershipChanger.apply(now, change);
-        } catch (final MembershipRefusedException e) {
-            return true;
-        }
+        final Membership next = MembershipChanger.applyIfAllowed(now, change);
         if (!next.needsTwoZones() || (!change.setsZoneRule() && Arrays.equals(now.voters(), next.voters()))) {
             return true;
         }

@@ -31,6 +31,15 @@ public final class MembershipChanger {
         return change.entersJoint() ? enterJoint(current, change, change.autoLeave()) : simple(current, change);
     }
 
+    /** Applies a change in the way that it requests. Returns the current membership if the change is not allowed. */
+    public static Membership applyIfAllowed(final Membership current, final MembershipChange change) {
+        try {
+            return apply(current, change);
+        } catch (final MembershipRefusedException e) {
+            return current;
+        }
+    }
+
     /**
      * Applies a change in one step. The change may add or remove at most one voter.
      *
