@@ -27,6 +27,7 @@ import io.balsa.network.PeerOrigins;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.SnapshotPublisher;
 import io.balsa.network.Transport;
+import io.balsa.node.snapshot.LocalReplica;
 import io.balsa.node.snapshot.SnapshotWork;
 import io.balsa.statemachine.StateMachine;
 import java.nio.charset.StandardCharsets;
@@ -266,11 +267,7 @@ final class NodeParts implements AutoCloseable {
                 PartSettings.snapshotPolicy(config),
                 addresses::nodeIds,
                 environment.clock(),
-                recovery.log(),
-                origin,
-                recovery.snapshots(),
-                raft,
-                apply,
+                new LocalReplica(raft, recovery.log(), origin, recovery.snapshots(), apply),
                 egress,
                 arrivals::wakeUp);
     }
@@ -349,8 +346,7 @@ final class NodeParts implements AutoCloseable {
 
     private ClientRequests requests(
             final WaitingReads reads, final ChangeRequests changes, final EgressRing egress, final LeaderClock clock) {
-        return new ClientRequests(
-                config, raft, recovery.log(), transport, reads, changes, egress, apply, clock);
+        return new ClientRequests(config, raft, recovery.log(), transport, reads, changes, egress, apply, clock);
     }
 
     private ClientTraffic traffic(

@@ -114,22 +114,18 @@ final class SnapshotKeeper {
 
     SnapshotKeeper(
             final SnapshotPolicy policy,
-            final Raft raft,
-            final LogStore log,
-            final LogOrigin origin,
-            final SnapshotStore store,
-            final ApplyAgent apply,
+            final LocalReplica replica,
             final SnapshotAgent writer,
             final SnapshotLoader loader,
             final OldSnapshots older,
             final SnapshotSpace space,
             final Runnable wakeSnapshots) {
         this.nodeId = policy.nodeId();
-        this.raft = raft;
-        this.log = log;
-        this.origin = origin;
-        this.store = store;
-        this.apply = apply;
+        raft = replica.raft();
+        log = replica.log();
+        origin = replica.origin();
+        store = replica.store();
+        apply = replica.apply();
         this.writer = writer;
         this.loader = loader;
         this.older = older;

@@ -3,7 +3,6 @@ package io.balsa.node.snapshot;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.SnapshotAgent;
 import io.balsa.client.EgressRing;
-import io.balsa.consensus.Raft;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.SegmentedLog;
 import io.balsa.network.PeerOrigins;
@@ -45,21 +44,20 @@ public final class SnapshotWork {
             final SnapshotPolicy policy,
             final Supplier<int[]> nodeIds,
             final NanoClock clock,
-            final SegmentedLog log,
-            final LogOrigin origin,
-            final SnapshotStore store,
-            final Raft raft,
-            final ApplyAgent apply,
+            final LocalReplica replica,
             final EgressRing egress,
             final Runnable wakeConsensus) {
-        this.origin = origin;
+        origin = replica.origin();
+        final SegmentedLog log = replica.log();
+        final SnapshotStore store = replica.store();
+        final ApplyAgent apply = replica.apply();
         final SnapshotRing in = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
         final SnapshotRing out = new SnapshotRing(SnapshotConfig.MAX_CHUNK_LENGTH);
         writer = new SnapshotAgent(store, wakeConsensus);
         transfer = new SnapshotTransfer(policy, nodeIds, clock, store, in, out, wakeConsensus);
         final PacedSnapshotAgent paced = new PacedSnapshotAgent(writer, clock, policy.writeBytesPerSecond());
         idleStrategy = new ParkingIdle(() -> transfer.isUnderWay() || paced.isWaiting());
-        exchange = new SnapshotExchange(raft, store, in, out, idleStrategy::wake);
+        exchange = new SnapshotExchange(replica.raft(), store, in, out, idleStrategy::wake);
         final SnapshotLoader loader = new SnapshotLoader(apply, wakeConsensus);
         final OldSnapshots older = new OldSnapshots(policy.nodeId(), store, idleStrategy::wake);
         final LongSupplier stateIndex = () -> Math.max(log.baseIndex(), apply.appliedIndex());
@@ -69,8 +67,7 @@ public final class SnapshotWork {
         if (policy.everyEntries() > 0) {
             log.limitNewFiles(space::newFileBytes);
         }
-        keeper = new SnapshotKeeper(
-                policy, raft, log, origin, store, apply, writer, loader, older, space, idleStrategy::wake);
+        keeper = new SnapshotKeeper(policy, replica, writer, loader, older, space, idleStrategy::wake);
         final SnapshotReads reads =
                 new SnapshotReads(store, clock, egress, policy.maxResponseBytes(), idleStrategy::wake, wakeConsensus);
         requests = new SnapshotRequests(apply, keeper, reads, egress);

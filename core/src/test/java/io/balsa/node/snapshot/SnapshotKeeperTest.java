@@ -101,13 +101,10 @@ class SnapshotKeeperTest {
         apply.doWork();
         final TermTable terms = new TermTable(0, 0);
         terms.append(1, 1);
+        final Raft raft = new Raft(RaftConfig.builder(1).build(), new RecoveredState(MEMBERS, 1, 0, terms, 1, 1, 0));
         return new SnapshotKeeper(
                 new SnapshotPolicy(1, 1_000, Long.MAX_VALUE, 0, SEGMENT_BYTES, 0, 0, false, 0, RESPONSE_BYTES, false),
-                new Raft(RaftConfig.builder(1).build(), new RecoveredState(MEMBERS, 1, 0, terms, 1, 1, 0)),
-                log,
-                directory.openOrigin(log, () -> 0),
-                store,
-                apply,
+                new LocalReplica(raft, log, directory.openOrigin(log, () -> 0), store, apply),
                 writer,
                 new SnapshotLoader(apply, () -> {}),
                 new OldSnapshots(1, store, () -> {}),

@@ -1,0 +1,18 @@
+package io.balsa.node.snapshot;
+
+import io.balsa.apply.ApplyAgent;
+import io.balsa.consensus.Raft;
+import io.balsa.log.LogOrigin;
+import io.balsa.log.SegmentedLog;
+import io.balsa.snapshot.SnapshotStore;
+
+/**
+ * The parts that hold this node's copy of the replicated data. A snapshot is taken from them, and a received snapshot changes all of them.
+ *
+ * @param raft knows the terms of the entries, and the membership
+ * @param log contains the entries
+ * @param origin identifies the log
+ * @param store contains the snapshot files
+ * @param apply owns the state
+ */
+public record LocalReplica(Raft raft, SegmentedLog log, LogOrigin origin, SnapshotStore store, ApplyAgent apply) {}
