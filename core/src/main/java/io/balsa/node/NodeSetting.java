@@ -6,6 +6,7 @@ import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.statemachine.StateMachine;
 import java.util.Locale;
+import java.util.Properties;
 
 /** The numeric settings of a node. Each has a key for properties files, a default, a range (inclusive) and a description. */
 public enum NodeSetting {
@@ -211,6 +212,16 @@ public enum NodeSetting {
     /** Returns the description of the number, with its unit. */
     public String meaning() {
         return meaning;
+    }
+
+    /**
+     * Returns the value that a node with these properties has.
+     *
+     * @throws IllegalArgumentException if the value is invalid
+     */
+    public long valueIn(final Properties properties) {
+        final String text = properties.getProperty(key);
+        return text == null ? defaultValue : parse(SettingText.unquoted(text.trim()));
     }
 
     /** Returns the default in the form of a properties file. */

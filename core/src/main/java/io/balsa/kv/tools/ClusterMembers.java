@@ -6,10 +6,14 @@ import io.balsa.client.ClusterChange;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.ClusterOperation;
+import io.balsa.codec.sbe.client.NodeRole;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Adds and removes members of a running cluster, and moves its leader. The nodes may be on any machine. Prints a line per step.
@@ -95,7 +99,7 @@ final class ClusterMembers {
         final String address = addressOf(nodeId);
         final String members = ClusterChange.send(administrator(), ClusterOperation.ADD_LEARNER, nodeId);
         // A node that votes already remains a voter.
-        if (members.matches(".*learners=\\([^)]*\\b" + nodeId + "\\b.*")) {
+        if (idsOf("learners", members).contains(Integer.toString(nodeId))) {
             out.println("node " + nodeId + " is a learner: " + members);
         }
         promote(nodeId, address);
@@ -121,18 +125,30 @@ final class ClusterMembers {
         }
     }
 
-    /** Rejects a witness that the leader would reject, before it is a learner. */
+    /** Rejects a witness that the leader would reject, before it is a learner. Without a leader, there is no check until then. */
     void checkRoomForWitness() {
-        final ClusterSurvey survey = survey();
-        final long witnesses =
-                survey.reports().stream().filter(StatusReport::isWitness).count();
-        final long full =
-                survey.nodes().stream().filter(node -> node.nodeId() != 0).count() - witnesses;
+        // Only the answer to a change names the voters. A transfer to the current leader changes nothing.
+        survey().reports().stream()
+                .filter(report -> report.role() == NodeRole.LEADER)
+                .max(Comparator.comparingLong(StatusReport::term))
+                .map(leader -> ClusterChange.send(administrator(), ClusterOperation.LEAD, leader.nodeId()))
+                .ifPresent(ClusterMembers::checkRoomForWitness);
+    }
+
+    private static void checkRoomForWitness(final String members) {
+        final int witnesses = idsOf("witnesses", members).size();
+        final int full = idsOf("voters", members).size() - witnesses;
         if (full <= witnesses + 1) {
             throw new ClusterException("a cluster needs more full nodes than witnesses: full nodes=" + full
                     + ", witnesses with the new one=" + (witnesses + 1)
                     + "; add a full node first, or remove a witness");
         }
+    }
+
+    /** Returns the ids with a role, from a result of {@link ClusterChange#send} such as {@code voters=(1 2 3) learners=(4)}. */
+    private static List<String> idsOf(final String role, final String members) {
+        final Matcher ids = Pattern.compile(role + "=\\(([\\d ]+)\\)").matcher(members);
+        return ids.find() ? List.of(ids.group(1).split(" ", -1)) : List.of();
     }
 
     /** Waits until the node at an address has applied every entry that any node now knows to be committed. Returns its status. */

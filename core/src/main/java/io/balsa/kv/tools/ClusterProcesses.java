@@ -365,7 +365,7 @@ public final class ClusterProcesses extends ClusterFolder {
         settings.putAll(profile.nodeProperties());
         node.keepOwn(settings);
         if (node.isWitness()) {
-            settings.remove("archive.dir");
+            WitnessSettings.applyTo(settings);
         }
         settings.putAll(ClusterTls.ofNode(folder(), clusterId(), node.member().nodeId()));
         settings.setProperty("cluster.id", Long.toString(clusterId()));

@@ -202,9 +202,7 @@ final class JoinCommand implements Callable<Integer> {
         settings.remove(NodeSetting.ZONE.key());
         settings.remove(NodeSetting.WITNESS.key());
         if (isWitness) {
-            // A witness has no data for an archive or for clients of etcd.
-            settings.keySet().removeIf(key -> key.toString().matches("archive\\.dir|etcd\\..*"));
-            settings.setProperty(NodeSetting.WITNESS.key(), "1");
+            WitnessSettings.applyTo(settings);
         }
         for (final String key : further.keySet()) {
             if (OTHERS_KEYS.contains(key)) {

@@ -238,13 +238,13 @@ public final class NodeProcess {
 
     /** Returns whether the settings make the node a witness. */
     boolean isWitness() {
-        return ownSettings().getProperty(NodeSetting.WITNESS.key(), "").strip().matches("(?i)1|true");
+        return NodeSetting.WITNESS.valueIn(ownSettings()) != 0;
     }
 
     /** Makes the node of a new folder a witness. Its other settings are written later. */
     static void createWitness(final Path nodeFolder) {
         final Properties settings = new Properties();
-        settings.setProperty(NodeSetting.WITNESS.key(), "1");
+        WitnessSettings.applyTo(settings);
         try {
             configure(nodeFolder, ADVICE, settings, List.of());
         } catch (final IOException e) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.client.ClusterChange;
+import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.node.Member;
 import java.io.IOException;
@@ -65,6 +67,35 @@ class JoinCommandTest {
 
         assertThat(settings(folder, "--seed=unused", config)).containsOnlyKeys("tick.ms");
         assertThat(settings(folder, "--seed=unused", config, "--set=zone=2")).containsEntry("zone", "2");
+    }
+
+    @Test
+    void shouldGiveAWitnessNoSettingsThatNeedData(@TempDir final Path folder) throws IOException {
+        final Path other = Files.writeString(folder.resolve("other"), "archive.dir=a\netcd.port=2379\ntick.ms=20\n");
+
+        assertThat(settings(folder, "--seed=unused", "--config=" + other, "--witness"))
+                .containsOnlyKeys("tick.ms", "witness");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "TRUE, true", "\"1\", true", "01, true", "0, false", "false, false"})
+    void shouldReadTheKindOfANodeAsTheNodeDoes(final String value, final boolean isWitness, @TempDir final Path folder)
+            throws IOException {
+        Files.writeString(folder.resolve("node.properties"), "witness=" + value);
+
+        assertThat(new NodeProcess(new Member(1, "127.0.0.1", 7400, 7401), 0, folder).isWitness())
+                .isEqualTo(isWitness);
+    }
+
+    @Test
+    void shouldNotCountALearnerAsAFullNodeBesideAWitness(@TempDir final Path folder) {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 2)) {
+            final ClusterMembers members = new ClusterMembers(nodes.clientAddresses(), 0, new UserOption(), System.out);
+            members.remove(2);
+            ClusterChange.send(members.clientConfig().build(), ClusterOperation.ADD_LEARNER, 2);
+
+            assertThatThrownBy(members::checkRoomForWitness).hasMessageContaining("full nodes=1, witnesses with");
+        }
     }
 
     private static Properties settings(final Path folder, final String... options) {

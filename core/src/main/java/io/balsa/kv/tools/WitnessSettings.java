@@ -1,0 +1,18 @@
+package io.balsa.kv.tools;
+
+import io.balsa.node.NodeSetting;
+import java.util.Properties;
+
+/** Derives the settings of a witness from those of a full node. */
+final class WitnessSettings {
+    /** A witness has no data for an archive or for clients of etcd, and does not start with these keys. */
+    private static final String NEED_DATA = "archive\\.dir|etcd\\..*";
+
+    private WitnessSettings() {}
+
+    /** Changes the settings of a node to those of a witness. */
+    static void applyTo(final Properties settings) {
+        settings.keySet().removeIf(key -> key.toString().matches(NEED_DATA));
+        settings.setProperty(NodeSetting.WITNESS.key(), "1");
+    }
+}
