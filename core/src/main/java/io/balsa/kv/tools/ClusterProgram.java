@@ -169,7 +169,9 @@ public final class ClusterProgram {
             @Parameters(paramLabel = "I", description = "The node.") final int nodeId,
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
                     final @Nullable String addresses) {
-        members(addresses, nodeId).lead(nodeId);
+        final ClusterMembers members =
+                addresses == null ? membersKnowing(runningCluster(), nodeId) : members(addresses);
+        members.lead(nodeId);
         return CommandLine.ExitCode.OK;
     }
 
@@ -208,7 +210,7 @@ public final class ClusterProgram {
                     "which node? write: add, for a new node on this machine, or: add I --at HOST:PORT,HOST:PORT");
         }
         if (nodeId != null) {
-            members(addresses, nodeId).add(nodeId);
+            members(addresses).add(nodeId);
         } else {
             final ClusterLock lock = ClusterLock.take(folder());
             try (lock) {
@@ -224,10 +226,16 @@ public final class ClusterProgram {
             @Parameters(paramLabel = "I", description = "The node.") final int nodeId,
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
                     final @Nullable String addresses) {
-        members(addresses, nodeId).remove(nodeId);
-        if (addresses == null && cluster().contains(nodeId)) {
+        if (addresses != null) {
+            members(addresses).remove(nodeId);
+            return CommandLine.ExitCode.OK;
+        }
+        final ClusterFolder before = runningCluster();
+        membersKnowing(before, nodeId).remove(nodeId);
+        if (before.contains(nodeId)) {
             final ClusterLock lock = ClusterLock.take(folder());
             try (lock) {
+                // Another command may have changed the folder meanwhile.
                 final ClusterFolder cluster = cluster();
                 cluster.stop(List.of(cluster.node(nodeId)));
                 cluster.onRemoved(nodeId);
@@ -301,23 +309,19 @@ public final class ClusterProgram {
 
     /** @param addresses null for the cluster on this machine, which must be running */
     private ClusterMembers members(final @Nullable String addresses) {
-        if (addresses != null) {
-            return new ClusterMembers(addresses, 0, user, out);
-        }
-        final ClusterFolder cluster = runningCluster();
+        return addresses == null ? membersOf(runningCluster()) : new ClusterMembers(addresses, 0, user, out);
+    }
+
+    private ClusterMembers membersOf(final ClusterFolder cluster) {
         return new ClusterMembers(cluster.clientAddresses(), cluster.clusterId(), user, out);
     }
 
-    /**
-     * Rejects a node that a whole cluster on this machine does not know. Elsewhere, the leader decides.
-     *
-     * @param addresses null for the cluster on this machine
-     */
-    private ClusterMembers members(final @Nullable String addresses, final int nodeId) {
-        if (addresses == null && runningCluster() instanceof ClusterProcesses whole && !whole.contains(nodeId)) {
-            ClusterSurvey.of(whole).checkKnown(nodeId);
+    /** Rejects a node that a whole cluster on this machine does not know. For the folder of a single node, the leader decides. */
+    private ClusterMembers membersKnowing(final ClusterFolder cluster, final int nodeId) {
+        if (cluster instanceof ClusterProcesses && !cluster.contains(nodeId)) {
+            ClusterSurvey.of(cluster).checkKnown(nodeId);
         }
-        return members(addresses);
+        return membersOf(cluster);
     }
 
     private Path folder() {
