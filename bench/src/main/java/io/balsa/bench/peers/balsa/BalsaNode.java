@@ -27,7 +27,7 @@ final class BalsaNode {
                         NodeSetting.MAX_CONNECTIONS,
                         Math.max(NodeSetting.MAX_CONNECTIONS.defaultValue(), 2L * setup.clients()))
                 .syncPolicy(setup.durable() ? SyncPolicy.EVERY_BATCH : SyncPolicy.NEVER);
-        if (setup.equalElections()) {
+        if (setup.killsNodes()) {
             final long ticks = PeerSetup.ELECTION_TIMEOUT_MS / NodeSetting.TICK_MS.defaultValue();
             config.set(NodeSetting.ELECTION_TICKS, ticks).set(NodeSetting.HEARTBEAT_TICKS, ticks / 10);
             // A recovery must read and apply the whole log.

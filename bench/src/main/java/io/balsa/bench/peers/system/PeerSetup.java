@@ -15,13 +15,13 @@ import java.util.stream.IntStream;
  * @param nodes number of nodes, 3 or more
  * @param clients number of clients that are open at the same time
  * @param durable whether a node syncs a command to its disk before it acknowledges it; otherwise the folder is in memory, and nothing is synced to a disk
- * @param equalElections whether the election timeout is {@link #ELECTION_TIMEOUT_MS}; otherwise it is the system's default
+ * @param killsNodes whether nodes will be killed. The election timeout is then {@link #ELECTION_TIMEOUT_MS}; otherwise it is the system's default
  * @param folder empty folder for the data of all nodes
  * @param buffers empty folder in memory, for buffers that processes on one machine share; its contents may be lost
  * @param firstPort first of a block of free ports, with {@value #PORTS_PER_NODE} for each node
  */
 public record PeerSetup(
-        int nodes, int clients, boolean durable, boolean equalElections, Path folder, Path buffers, int firstPort) {
+        int nodes, int clients, boolean durable, boolean killsNodes, Path folder, Path buffers, int firstPort) {
     /** The address of all nodes and clients. */
     public static final String HOST = "127.0.0.1";
 
@@ -42,7 +42,7 @@ public record PeerSetup(
             final int nodes,
             final int clients,
             final boolean durable,
-            final boolean equalElections,
+            final boolean killsNodes,
             final Path folder,
             final Path buffers) {
         final int count = nodes * PORTS_PER_NODE;
@@ -53,7 +53,7 @@ public record PeerSetup(
             final List<Integer> ports = FreePorts.find(first, count);
             final boolean isBlock = ports.get(count - 1) - ports.get(0) == count - 1;
             if (isBlock && ports.stream().allMatch(PeerSetup::isFreeForDatagrams)) {
-                return new PeerSetup(nodes, clients, durable, equalElections, folder, buffers, ports.get(0));
+                return new PeerSetup(nodes, clients, durable, killsNodes, folder, buffers, ports.get(0));
             }
             first = ports.get(count - 1);
         }
@@ -89,7 +89,7 @@ public record PeerSetup(
 
     /** Returns a setup with the same ports, whose data is in a subfolder. */
     public PeerSetup in(final String name) {
-        return new PeerSetup(nodes, clients, durable, equalElections, folder.resolve(name), buffers, firstPort);
+        return new PeerSetup(nodes, clients, durable, killsNodes, folder.resolve(name), buffers, firstPort);
     }
 
     /** Returns the folder of a node's data. */
@@ -111,7 +111,7 @@ public record PeerSetup(
                         Integer.toString(nodes),
                         Integer.toString(clients),
                         Boolean.toString(durable),
-                        Boolean.toString(equalElections),
+                        Boolean.toString(killsNodes),
                         folder.toString(),
                         buffers.toString(),
                         Integer.toString(firstPort)));

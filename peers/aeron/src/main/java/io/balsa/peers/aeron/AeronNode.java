@@ -102,7 +102,7 @@ final class AeronNode {
                 .replicationChannel(ANY_PORT)
                 .fileSyncLevel(syncLevel)
                 .idleStrategySupplier(AeronSystem::idle);
-        if (setup.equalElections()) {
+        if (setup.killsNodes()) {
             final long timeoutNs = TimeUnit.MILLISECONDS.toNanos(PeerSetup.ELECTION_TIMEOUT_MS);
             consensus
                     .leaderHeartbeatTimeoutNs(timeoutNs)

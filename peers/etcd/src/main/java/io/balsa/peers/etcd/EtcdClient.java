@@ -33,8 +33,7 @@ final class EtcdClient extends CallbackClient {
         this.commandBytes = commandBytes;
         final int leader = awaitLeader(setup);
         // If the leader will be killed, the client must know the other nodes, too.
-        client =
-                setup.equalElections() ? Client.builder().endpoints(urls(setup)).build() : client(setup, leader);
+        client = setup.killsNodes() ? Client.builder().endpoints(urls(setup)).build() : client(setup, leader);
         store = client.getKVClient();
     }
 

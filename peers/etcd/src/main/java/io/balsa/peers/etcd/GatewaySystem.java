@@ -57,7 +57,7 @@ public final class GatewaySystem extends EtcdApiSystem {
                 "members=" + members,
                 "data.dir=" + setup.data(node).resolve("data").toAbsolutePath(),
                 "etcd.port=" + setup.port(node, CLIENT_PORT)));
-        if (setup.equalElections()) {
+        if (setup.killsNodes()) {
             final long ticks = PeerSetup.ELECTION_TIMEOUT_MS / NodeSetting.TICK_MS.defaultValue();
             lines.add(NodeSetting.ELECTION_TICKS.key() + "=" + ticks);
             lines.add(NodeSetting.HEARTBEAT_TICKS.key() + "=" + ticks / 10);

@@ -41,7 +41,7 @@ final class JraftNode {
         options.setSnapshotUri(data.resolve("snapshot").toString());
         options.setInitialConf(JraftSystem.members(setup));
         options.setRaftOptions(raft);
-        if (setup.equalElections()) {
+        if (setup.killsNodes()) {
             options.setElectionTimeoutMs(PeerSetup.ELECTION_TIMEOUT_MS);
         }
         return options;
