@@ -50,16 +50,24 @@ final class Follower {
 
     /** Starts to follow a new leader, whose log is still unknown. */
     void start() {
+        reportedCommitIndex = 0;
+        forgetAnswers();
+        snapshotRequestOwed = wantedSnapshotIndex != NONE;
+        lostEntries.askAgain();
+    }
+
+    /**
+     * Forgets how far the logs agree, and the read round. After a broken connection, the leader may be another process: one that has lost
+     * its disk and was elected in the same term again. It would count old answers for its own entries and rounds.
+     */
+    void forgetAnswers() {
         matchedIndex = 0;
         leaderIndex = 0;
-        reportedCommitIndex = 0;
         ackedIndex = 0;
         ackOwed = false;
         rejectedPrevIndex = NONE;
         seenReadRound = 0;
         heartbeatReplyOwed = false;
-        snapshotRequestOwed = wantedSnapshotIndex != NONE;
-        lostEntries.askAgain();
     }
 
     /** Repeats requests that the leader may not have received. */

@@ -281,10 +281,7 @@ public final class Raft implements RaftInput {
 
     @Override
     public void onPeerUnreachable(final int peerId) {
-        final int slot = tracker.slotOf(peerId);
-        if (isLeader() && slot >= 0) {
-            tracker.progressAt(slot).onUnreachable();
-        }
+        roles.onPeerUnreachable(peerId);
     }
 
     @Override

@@ -390,6 +390,16 @@ final class Roles {
         }
     }
 
+    /** Handles a broken connection. The leader then asks the follower again how far their logs agree. */
+    void onPeerUnreachable(final int peerId) {
+        final int slot = tracker.slotOf(peerId);
+        if (isLeader() && slot >= 0) {
+            tracker.progressAt(slot).onUnreachable();
+        } else if (peerId == state.leaderId()) {
+            follower.forgetAnswers();
+        }
+    }
+
     /** Returns whether this node is the leader in the term of a message. If the message has a higher term, this node becomes a follower. */
     boolean isLeaderIn(final long term) {
         if (term > state.term()) {

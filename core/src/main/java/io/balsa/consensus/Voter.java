@@ -37,13 +37,14 @@ final class Voter {
         final boolean acceptable = lostEntries.mayVote()
                 && state.isUpToDate(lastIndex, lastTerm)
                 && (!outranked || lastTerm > state.lastTerm() || lastIndex > state.lastIndex());
-        final boolean free = state.votedFor() == from || (state.votedFor() == 0 && state.leaderId() == 0);
+        final boolean free = state.votedFor() == 0 && state.leaderId() == 0;
         if (preVote) {
+            // A node that has this vote and asks for the term again has lost its disk. It must not lead a term twice.
             final boolean granted = acceptable && (free || term > state.term());
             replies.owePreVoteReply(from, granted ? term : state.term(), granted);
             return;
         }
-        final boolean granted = acceptable && free;
+        final boolean granted = acceptable && (free || state.votedFor() == from);
         if (granted) {
             state.voteFor(from);
             timer.onHeard();

@@ -29,6 +29,32 @@ class FollowerTest {
         assertThat(node.sync().drain()).containsExactly("append-reply to=2 term=1 index=3 round=0", "commit 2");
     }
 
+    /** The leader has lost its disk, and nodes without entries have elected it in the same term again. */
+    @Test
+    void shouldAcknowledgeNothingOfAnEarlierConnectionWhenItsLeaderReturns() {
+        final ScriptedRaft node = ScriptedRaft.follower(2, 1);
+        node.raft().onAppendRequest(2, 2, 1, 1, 2, 2, 0, 7);
+        node.disconnect(2).raft().onPeerUnreachable(2);
+        node.settle();
+
+        assertThat(node.disconnect(0).drain()).isEmpty();
+
+        node.raft().onAppendRequest(2, 2, 0, 0, 2, 1, 0, 1);
+        assertThat(node.settle())
+                .contains("append-reply to=2 term=2 index=1 round=1", "heartbeat-reply to=2 term=2 round=1")
+                .noneMatch(line -> line.endsWith("round=7"));
+    }
+
+    @Test
+    void shouldStillAcknowledgeEntriesWhenAnotherFollowerIsDisconnected() {
+        final ScriptedRaft node = ScriptedRaft.follower(2, 1);
+        node.raft().onAppendRequest(2, 2, 1, 1, 2, 2, 0, 0);
+
+        node.raft().onPeerUnreachable(3);
+
+        assertThat(node.settle()).contains("append-reply to=2 term=2 index=3 round=0");
+    }
+
     /** The consistency check. The follower has 1/1 2/1 3/3. */
     @ParameterizedTest
     @CsvSource({

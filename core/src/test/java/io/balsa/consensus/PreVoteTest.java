@@ -134,6 +134,18 @@ class PreVoteTest {
         assertThat(behind.raft().role()).isEqualTo(Role.FOLLOWER);
     }
 
+    /** Node 2 has lost its disk, and may have led term 4. In a second leadership, it would write other entries with the same index and term. */
+    @Test
+    void shouldRejectAPreVoteForATermInWhichItHasVotedForThatNode() {
+        final ScriptedRaft node = ScriptedRaft.recovered(3, 4, 2, PRE_VOTE, 1);
+
+        node.raft().onVoteRequest(2, 4, true, false, 0, 1, 1);
+        assertThat(node.settle()).containsExactly("vote-reply to=2 term=4 refused pre-vote");
+
+        node.raft().onVoteRequest(2, 5, true, false, 0, 1, 1);
+        assertThat(node.settle()).containsExactly("vote-reply to=2 term=5 granted pre-vote");
+    }
+
     @Test
     void shouldIgnorePreVoteRepliesOfAnotherTerm() {
         final ScriptedRaft node =
