@@ -17,6 +17,11 @@ public interface SnapshotMessageHandler {
      */
     void onSnapshotOffer(int from, long term, SnapshotId id, long leastIndex);
 
+    /** A leader that this node may not follow now offers a snapshot. It waits for an answer, even if this node follows it later. */
+    default void onIgnoredOffer(final int from, final long term, final SnapshotId id) {
+        // Optional: only a group with origins ignores offers.
+    }
+
     /**
      * A node requests parts of a snapshot.
      *

@@ -41,6 +41,8 @@ final class SnapshotMessages {
         }
         if (origins.mayFollow(from, term, id.index(), id.term())) {
             handler.onSnapshotOffer(from, term, id, leastIndex);
+        } else {
+            handler.onIgnoredOffer(from, term, id);
         }
         return null;
     }

@@ -82,7 +82,9 @@ class PeerOriginsTest {
 
         assertThat(raft.leaderId()).isEqualTo(OLD);
         assertThat(log.lastIndex()).isZero();
-        assertThat(others.lines()).noneMatch(line -> line.startsWith("snapshotOffer"));
+        assertThat(others.lines())
+                .noneMatch(line -> line.startsWith("snapshotOffer"))
+                .contains("ignoredOffer from=2 term=4 index=9");
     }
 
     /** The node has timed out in between, so the second leader is the one whose entries it has. */

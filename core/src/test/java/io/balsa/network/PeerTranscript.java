@@ -133,6 +133,11 @@ final class PeerTranscript implements RaftInput, SnapshotMessageHandler, IndexRe
     }
 
     @Override
+    public void onIgnoredOffer(final int from, final long term, final SnapshotId id) {
+        lines.add("ignoredOffer from=" + from + " term=" + term + " index=" + id.index());
+    }
+
+    @Override
     public void onSnapshotPull(final int from, final SnapshotId id, final int fromPart, final int partCount) {
         lines.add("snapshotPull from=" + from + " " + id + " fromPart=" + fromPart + " partCount=" + partCount);
     }

@@ -35,6 +35,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     private final SnapshotRing fromTransfer;
     private final Runnable wakeTransfer;
     private final SnapshotRing.Handler handler = this::onTransferMessage;
+    private final SnapshotOffers offers = new SnapshotOffers();
 
     private @Nullable SnapshotPublisher peers;
     private Function<SnapshotFile, Installation> installer = file -> Installation.DONE;
@@ -44,8 +45,6 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     /** Connected members that get no snapshot, because they are too old. */
     private final IntHashSet tooOldIds = new IntHashSet();
 
-    private long endedIndex;
-    private boolean endedWell;
     private boolean isHeldUp;
 
     SnapshotExchange(
@@ -93,7 +92,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     int doWork() {
         isHeldUp = false;
         final int work = fromTransfer.poll(handler, BATCH);
-        return work + (tellEnd() ? 1 : 0);
+        return work + offers.answer(publisher(), raft.term());
     }
 
     /**
@@ -139,14 +138,20 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         final long leastOfUse = Math.min(id.index(), Math.max(leastIndex, raft.commitIndex() + 1));
         if (verdict == SnapshotVerdict.WANTED
                 && toTransfer(SnapshotRing.Kind.RECEIVE, from, id, leastOfUse, store.discardCount())) {
+            offers.addOpen(from, term, id.index());
             return;
         }
         if (verdict != SnapshotVerdict.STALE) {
             if (verdict == SnapshotVerdict.WANTED) {
                 raft.abandonSnapshot();
             }
-            onEnded(id, verdict == SnapshotVerdict.UNNEEDED);
+            offers.addEnded(from, term, id.index(), verdict == SnapshotVerdict.UNNEEDED);
         }
+    }
+
+    @Override
+    public void onIgnoredOffer(final int from, final long term, final SnapshotId id) {
+        offers.addEnded(from, term, id.index(), false);
     }
 
     @Override
@@ -215,8 +220,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
                         yield isSent(nodeId, publisher().sendPart(nodeId, id, (int) number, part));
                     }
                     case GONE -> isSent(nodeId, publisher().sendGone(nodeId, id));
-                    case RECEIVED -> onTransferEnded(id, true);
-                    case FAILED -> onTransferEnded(id, false);
+                    case RECEIVED -> onTransferEnded(true);
+                    case FAILED -> onTransferEnded(false);
                     case DAMAGED -> {
                         onDamaged.run();
                         yield true;
@@ -252,7 +257,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
      * Installs the newest snapshot of this node, even if the same one was rejected earlier. A rejection is reported to the leader, because
      * the leader keeps its log for this node until the transfer has ended.
      */
-    private boolean onTransferEnded(final SnapshotId id, final boolean isReceived) {
+    private boolean onTransferEnded(final boolean isReceived) {
         final SnapshotFile newest = store.latest();
         final Installation installation = newest == null ? Installation.DONE : installer.apply(newest);
         if (installation == Installation.LATER && isReceived) {
@@ -260,23 +265,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         }
         // The installed snapshot may be older than the offered one. The transfer of the offered one has also ended.
         raft.abandonSnapshot();
-        return onEnded(id, isReceived && installation == Installation.DONE);
-    }
-
-    private boolean onEnded(final SnapshotId id, final boolean well) {
-        endedIndex = id.index();
-        endedWell = well;
-        return true;
-    }
-
-    /** Reports the end of a transfer to the leader, which sends this node nothing else until then. */
-    private boolean tellEnd() {
-        if (endedIndex == 0
-                || raft.leaderId() == 0
-                || !publisher().sendEnded(raft.leaderId(), raft.term(), endedIndex, endedWell)) {
-            return false;
-        }
-        endedIndex = 0;
+        offers.onTransferEnded(isReceived && installation == Installation.DONE);
         return true;
     }
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Tests what happens to a message if a node cannot accept it now. */
 class SnapshotExchangeTest {
     private static final int PEER = 2;
+    private static final int RIVAL = 3;
     private static final SnapshotId ID = new SnapshotId(100, 3, 1, 4096);
 
     private final SnapshotRing toTransfer = new SnapshotRing(SnapshotConfig.MIN_CHUNK_LENGTH);
@@ -49,10 +50,11 @@ class SnapshotExchangeTest {
     /** Members whose log is not that of the leader. */
     private final List<Integer> strangers = new ArrayList<>();
 
-    /** A transport to one peer. It accepts as many messages as there is space for. */
+    /** A transport that accepts as many messages as there is space for. */
     private static final class Queue implements Transport {
         private final List<Byte> sent = new ArrayList<>();
         private final List<Boolean> endings = new ArrayList<>();
+        private final List<Integer> endingReceivers = new ArrayList<>();
         private int room;
         private boolean connected = true;
         private int version = ProtocolVersions.SPOKEN.newest();
@@ -69,6 +71,7 @@ class SnapshotExchangeTest {
             }
             room--;
             if (PeerMessage.templateId(message, offset) == SnapshotEndedDecoder.TEMPLATE_ID) {
+                endingReceivers.add(peerId);
                 endings.add(new SnapshotEndedDecoder()
                         .wrap(message, offset + PeerMessage.BLOCK_OFFSET, SnapshotEndedDecoder.BLOCK_LENGTH, 0)
                         .flags()
@@ -196,6 +199,51 @@ class SnapshotExchangeTest {
         assertThat(fromTransfer.isEmpty()).isTrue();
         assertThat(raft.status().isPromotable()).isTrue();
         assertThat(queue.endings).containsExactly(false);
+    }
+
+    /** Two starts of a cluster can have leaders of the same term. The node may follow the first one again later. */
+    @Test
+    void shouldReportTheEndToTheLeaderThatMadeTheOffer() {
+        connect(Installation.DONE);
+        queue.room = 10;
+        exchange.onSnapshotOffer(PEER, 3, ID, 80);
+        raft.forgetLeader();
+        raft.onHeartbeat(RIVAL, 3, 0, 0);
+        fromTransfer.offer(SnapshotRing.Kind.FAILED, PEER, ID, 0, 0);
+
+        exchange.doWork();
+
+        assertThat(queue.endingReceivers).containsExactly(PEER);
+    }
+
+    @Test
+    void shouldAnswerAnIgnoredOfferWhileAnotherTransferContinues() {
+        connect(Installation.DONE);
+        exchange.onSnapshotOffer(PEER, 3, ID, 80);
+        exchange.onIgnoredOffer(RIVAL, 3, ID);
+        exchange.doWork();
+        queue.room = 10;
+
+        exchange.doWork();
+        assertThat(queue.endingReceivers).containsExactly(RIVAL);
+        assertThat(raft.status().isPromotable()).isFalse();
+
+        fromTransfer.offer(SnapshotRing.Kind.RECEIVED, PEER, ID, 0, 0);
+        exchange.doWork();
+        assertThat(queue.endingReceivers).containsExactly(RIVAL, PEER);
+        assertThat(queue.endings).containsExactly(false, true);
+    }
+
+    @Test
+    void shouldGiveUpAnAnswerWhenTheTermOfTheOfferHasEnded() {
+        connect(Installation.DONE);
+        exchange.onIgnoredOffer(RIVAL, 3, ID);
+        raft.onHeartbeat(PEER, 4, 0, 0);
+        queue.room = 10;
+
+        exchange.doWork();
+
+        assertThat(queue.endings).isEmpty();
     }
 
     @Test

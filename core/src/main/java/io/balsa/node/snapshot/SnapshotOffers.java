@@ -1,0 +1,69 @@
+package io.balsa.node.snapshot;
+
+import io.balsa.network.SnapshotPublisher;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The offers of snapshots that this node has not answered yet, at most one per leader. Until the answer arrives, a leader sends this node
+ * no entries and keeps its log for it.
+ *
+ * <p>Each answer goes to the node that made the offer, even if this node follows another leader of that term. Two starts of a cluster can
+ * have such leaders, and this node may follow the first one again later.
+ *
+ * <p>Threading: the consensus duty cycle. Allocates memory only for an offer.
+ */
+final class SnapshotOffers {
+    private enum Outcome {
+        OPEN,
+        SUCCEEDED,
+        FAILED
+    }
+
+    private record Offer(int leaderId, long term, long index, Outcome outcome) {}
+
+    private final List<Offer> offers = new ArrayList<>();
+
+    /** Adds an offer that is answered at the end of the transfer. */
+    void addOpen(final int leaderId, final long term, final long index) {
+        add(new Offer(leaderId, term, index, Outcome.OPEN));
+    }
+
+    /** Adds an offer for which no transfer starts. */
+    void addEnded(final int leaderId, final long term, final long index, final boolean succeeded) {
+        add(new Offer(leaderId, term, index, outcomeOf(succeeded)));
+    }
+
+    /** Ends all offers that wait for the transfer. */
+    void onTransferEnded(final boolean succeeded) {
+        offers.replaceAll(offer -> offer.outcome() == Outcome.OPEN
+                ? new Offer(offer.leaderId(), offer.term(), offer.index(), outcomeOf(succeeded))
+                : offer);
+    }
+
+    /** Sends the answers that are known, and returns their number. A leader of an older term needs none, because it will step down. */
+    int answer(final SnapshotPublisher publisher, final long currentTerm) {
+        int sentCount = 0;
+        for (int i = offers.size() - 1; i >= 0; i--) {
+            final Offer offer = offers.get(i);
+            if (offer.term() < currentTerm) {
+                offers.remove(i);
+            } else if (offer.outcome() != Outcome.OPEN
+                    && publisher.sendEnded(
+                            offer.leaderId(), offer.term(), offer.index(), offer.outcome() == Outcome.SUCCEEDED)) {
+                offers.remove(i);
+                sentCount++;
+            }
+        }
+        return sentCount;
+    }
+
+    private void add(final Offer offer) {
+        offers.removeIf(earlier -> earlier.leaderId() == offer.leaderId());
+        offers.add(offer);
+    }
+
+    private static Outcome outcomeOf(final boolean succeeded) {
+        return succeeded ? Outcome.SUCCEEDED : Outcome.FAILED;
+    }
+}
