@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the transport's thread.
  */
 final class InboundHandshake implements Consumer<SelectionKey> {
-    /** If all places are taken, a connection must send its whole first message within the time limit divided by this number. */
-    private static final int SILENT_PART = 20;
+    /** A connection whose place is needed has the time limit divided by this number. */
+    private static final int SHORT_PART = 20;
 
     private final HelloJudge judge;
     private final long timeoutNs;
@@ -82,22 +82,26 @@ final class InboundHandshake implements Consumer<SelectionKey> {
         }
     }
 
+    /** Returns whether the connection has sent the first message of a TLS handshake. */
+    boolean hasBegunTls() {
+        final SocketChannel current = channel;
+        return current != null && TlsRecord.hasBegunHandshake(current);
+    }
+
     /**
      * Ends the handshake if it takes too long. Returns the number of ended handshakes.
      *
-     * @param isPlaceNeeded whether other connections may be waiting for a place
+     * @param isInTheWay whether the short time limit applies, because other connections may be waiting for this place
      */
-    int doWork(final long nowNs, final boolean isPlaceNeeded) {
-        final SocketChannel current = channel;
-        if (current == null) {
+    int doWork(final long nowNs, final boolean isInTheWay) {
+        if (isFree()) {
             return 0;
         }
         if (!isTimed) {
             isTimed = true;
             startedAtNs = nowNs;
         }
-        final boolean isInTheWay = isPlaceNeeded && !TlsRecord.hasBegunHandshake(current);
-        if (nowNs - startedAtNs < (isInTheWay ? timeoutNs / SILENT_PART : timeoutNs)) {
+        if (nowNs - startedAtNs < (isInTheWay ? timeoutNs / SHORT_PART : timeoutNs)) {
             return 0;
         }
         counters.increment(NetworkCounter.HANDSHAKE_TIMEOUTS);

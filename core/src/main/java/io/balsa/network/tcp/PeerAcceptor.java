@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  * Accepts connections from members. Only a fixed number of connections can be in their handshake at the same time. Further connections wait
  * in the operating system's backlog. Handshakes have a time limit, so there will be space again. While connections have to wait, the limit
  * is much shorter for the first message, which a member sends at once. Otherwise, a port scanner could keep a member in the backlog until
- * the member gives up. A connection that has sent the first message of a TLS handshake has the whole time.
+ * the member gives up.
+ *
+ * <p>A connection that has sent the first message of a TLS handshake has the whole time, because a distant member needs it. This applies to
+ * at most half of the places. Otherwise, connections that stop after this message could keep all members out.
  *
  * <p>Threading: the transport's thread.
  */
@@ -146,8 +149,14 @@ final class PeerAcceptor implements Consumer<SelectionKey> {
     /** Ends handshakes that take too long, and accepts connections again if there is space. Returns the number of actions. */
     int doWork(final long nowNs) {
         int workCount = 0;
+        int slowPlacesLeft = (handshakes.length + 1) / 2;
         for (int i = 0; i < handshakes.length; i++) {
-            workCount += handshakes[i].doWork(nowNs, isPaused);
+            boolean isInTheWay = isPaused;
+            if (isPaused && slowPlacesLeft > 0 && handshakes[i].hasBegunTls()) {
+                slowPlacesLeft--;
+                isInTheWay = false;
+            }
+            workCount += handshakes[i].doWork(nowNs, isInTheWay);
         }
         if (isPaused && isRetryDue(nowNs) && freePlace() != null) {
             isPaused = false;

@@ -88,6 +88,34 @@ class SilentConnectionsTest {
         assertThat(member.isEnded()).isFalse();
     }
 
+    /** Half of the places become free in each round. */
+    @Test
+    void shouldAcceptAMemberWhenOthersStopAfterTheirFirstTlsMessage() throws Exception {
+        final TestAuthority authority = new TestAuthority(folder);
+        final TcpNode node = node(authority.node(TlsMode.REQUIRED, TcpNode.CLUSTER_ID, 1));
+        final byte[] firstMessage = firstTlsMessage();
+        final List<RawPeer> others = new ArrayList<>();
+        for (int i = 0; i < 2 * PLACES; i++) {
+            others.add(opened(RawPeer.connect(node)));
+            others.get(i).send(firstMessage);
+        }
+        final TlsConfig tls = authority.node(TlsMode.REQUIRED, TcpNode.CLUSTER_ID, 2);
+
+        for (int round = 0; round < 3; round++) {
+            final int endedCount = round * PLACES / 2;
+            final List<RawPeer> newest = others.subList(round == 0 ? 0 : endedCount + PLACES / 2, endedCount + PLACES);
+            TcpNode.await("answers", () -> newest.stream().allMatch(other -> other.receivedLength() > 0), node);
+            passATenthOfTheLimit(node);
+            TcpNode.await(
+                    "free places",
+                    () -> node.count(NetworkCounter.HANDSHAKE_TIMEOUTS) == endedCount + PLACES / 2,
+                    node);
+        }
+
+        final TcpNode member = opened(new TcpNode(2, tls, SETTINGS, new RecordingHandler(), node.address()));
+        TcpNode.await("a connection", () -> member.transport().isConnected(1), node, member);
+    }
+
     private static byte[] firstTlsMessage() throws Exception {
         final SSLEngine engine = SSLContext.getDefault().createSSLEngine();
         engine.setUseClientMode(true);
