@@ -22,6 +22,7 @@ final class AppendEntries {
     private int length;
     private boolean membershipHeld;
     private boolean areEmpty;
+    private boolean isAnyWithheld;
 
     /** Uses the bytes between the block and the end of the message. */
     AppendEntries wrap(final DirectBuffer buffer, final int offset, final int length) {
@@ -45,6 +46,7 @@ final class AppendEntries {
             final int maxPayloadLength,
             final FrameChecksum checksum) {
         membershipHeld = false;
+        isAnyWithheld = false;
         areEmpty = length <= entryCount * EntryFrame.alignedLength(0);
         if (length > 0 && !EntryFrame.areSealed(buffer, offset, length, checksum)) {
             return "an entry is damaged or incomplete";
@@ -67,7 +69,7 @@ final class AppendEntries {
             }
             final int type = EntryFrame.type(buffer, frameOffset);
             membershipHeld |= type == EntryType.MEMBERSHIP;
-            areEmpty &= type != EntryType.WITHHELD;
+            isAnyWithheld |= type == EntryType.WITHHELD;
             frameOffset += EntryFrame.align(frameLength);
         }
         return frameOffset == end ? null : "bytes follow the last entry";
@@ -101,7 +103,12 @@ final class AppendEntries {
 
     /** Returns whether all entries are empty in the leader's log, and not only in the form for a witness. They must have been checked. */
     boolean areEmpty() {
-        return areEmpty;
+        return areEmpty && !isAnyWithheld;
+    }
+
+    /** Returns whether any entry is in the form for a witness. The entries must have been checked. */
+    boolean isAnyWithheld() {
+        return isAnyWithheld;
     }
 
     /** Returns the end of the last frame, with its padding. */

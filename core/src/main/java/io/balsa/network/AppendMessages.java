@@ -75,6 +75,8 @@ final class AppendMessages {
         }
         if (witnessEntries != null) {
             entries.replaceWith(witnessEntries);
+        } else if (entries.isAnyWithheld()) {
+            return "an entry has no payload, but this node is not a witness";
         }
         // There is always space for empty entries. Only leaders write them, and several can arrive at once.
         final boolean hasRoom = entries.areEmpty() || log.canTake(entries.length());

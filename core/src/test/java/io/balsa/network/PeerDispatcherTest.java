@@ -168,6 +168,23 @@ class PeerDispatcherTest {
         assertRefusedAppend(m -> m.entriesTerm(TERM - 1));
     }
 
+    /** The node would acknowledge a command that it does not have, and stop at that entry after each start. */
+    @Test
+    void shouldRejectEntriesWithoutPayloadsUnlessItIsAWitness() {
+        publisher.withholdPayloadsFrom(peerId -> true);
+        final UnsafeBuffer message = appendRequest(0, 5, 9);
+        core.writingFrom(1);
+
+        assertThat(isTaken(message)).isFalse();
+        assertThat(core.lines()).isEmpty();
+        assertThat(log.lastIndex()).isZero();
+
+        dispatcher.storeNoPayloads();
+
+        assertThat(isTaken(message)).isTrue();
+        assertThat(log.lastIndex()).isEqualTo(2);
+    }
+
     @Test
     void shouldRejectAnAppendWhoseTermsDecrease() {
         assertRefusedAppend(m -> m.term(TERM - 1));

@@ -212,6 +212,7 @@ class PeerPublisherTest {
         final int emptyLength = EntryFrame.alignedLength(0);
         final int keptLength = log.offsetOf(3) - log.offsetOf(2);
         publisher.withholdPayloadsFrom(peerId -> peerId == TO);
+        dispatcher.storeNoPayloads();
 
         assertThat(transfer(
                         p -> p.sendAppendRequest(TO, 9, 0, 0, 8, 3, 0, 0) == Taken.of(3, 2 * emptyLength + keptLength)))
@@ -228,6 +229,7 @@ class PeerPublisherTest {
         append(50);
         new UnsafeBuffer(log.buffer()).putByte(log.offsetOf(1) + EntryFrame.HEADER_LENGTH, (byte) 0);
         publisher.withholdPayloadsFrom(peerId -> true);
+        dispatcher.storeNoPayloads();
 
         publisher.sendAppendRequest(TO, 9, 0, 0, 8, 1, 0, 0);
 
