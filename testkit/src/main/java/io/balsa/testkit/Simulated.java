@@ -3,6 +3,7 @@ package io.balsa.testkit;
 import io.balsa.simulation.ServiceRun;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.StateMachine;
+import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedStateMachine;
 import java.io.IOException;
@@ -126,8 +127,19 @@ public final class Simulated<C, Q, R> {
      *
      * @param previous creates a state machine of that build, like the one of {@link #cluster}. For a typed one, the classes of its commands can be
      *     copies
+     * @throws IllegalArgumentException if the new build would start the clock while the previous one, which has none, still runs
      */
     public Simulated<C, Q, R> upgradedFrom(final Supplier<? extends StateMachine> previous) {
+        try (StateMachine old = previous.get();
+                StateMachine next = service.machines().get()) {
+            if (!(old instanceof TimedStateMachine)
+                    && next instanceof TimedStateMachine timed
+                    && timed.timedSince() <= old.commandVersion()) {
+                throw new IllegalArgumentException("the clock of the new build would stop the previous one: timedSince="
+                        + timed.timedSince() + ", previous commandVersion=" + old.commandVersion()
+                        + "; raise commandVersion, and return it from timedSince");
+            }
+        }
         return new Simulated<>(service.upgradedFrom(previous), runs);
     }
 

@@ -1,6 +1,8 @@
 package io.balsa.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.balsa.statemachine.CommittedCommand;
@@ -98,6 +100,18 @@ class UpgradeTest {
 
         assertThat(report)
                 .startsWith("loading a snapshot of the new build throws java.lang.IllegalArgumentException: unknown");
+    }
+
+    /** Otherwise, an old node stops at the first entry with a time, and the report suspects Balsa. */
+    @Test
+    void shouldRejectAClockThatStartsBeforeThePreviousBuildIsGone() {
+        final Simulated<String, String, Long> timed =
+                Simulated.cluster(Ticking::new).commands(UpgradeTest::name);
+
+        assertThatThrownBy(() -> timed.upgradedFrom(Counters::new))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageEndingWith("raise commandVersion, and return it from timedSince");
+        assertThatCode(() -> timed.upgradedFrom(Ticking::new)).doesNotThrowAnyException();
     }
 
     private static String name(final Random random) {
