@@ -14,6 +14,7 @@ import io.balsa.node.NodeSetting;
 import io.balsa.node.RaftNode;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Thorough;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -179,6 +180,7 @@ class StoreMemoryTest {
                 .contains("on every node: usedBytes=81920, limitBytes=");
     }
 
+    @Thorough
     @Test
     void shouldServeReadsAndDeletesAndRestartWhenTheStoreIsFull() throws Exception {
         assertThat(run("-XX:MaxDirectMemorySize=64m", "fill")).contains("refused, then removed and written");

@@ -10,6 +10,7 @@ import io.balsa.disk.SimDisk.PowerCut;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
 import io.balsa.log.SegmentReport.State;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -266,6 +267,7 @@ class LogRepairTest {
         }
     }
 
+    @Thorough
     @ParameterizedTest
     @EnumSource(Injury.class)
     void shouldBeRepairedByASecondRunWhenThePowerIsCutDuringTheRepair(final Injury injury) throws IOException {

@@ -14,6 +14,7 @@ import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Ports;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.balsa.typed.TypedClient;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -47,6 +48,7 @@ class NodeAddressTest {
         CloseHelper.closeAll(nodes.values());
     }
 
+    @Thorough
     @Test
     void shouldKeepDataAndClientsWhenAllFirstMembersAreReplaced() {
         begin(1);
@@ -66,6 +68,7 @@ class NodeAddressTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldKeepAClientWhenItsOnlyLeaderFailsAfterOthersHaveJoined() {
         begin(1);

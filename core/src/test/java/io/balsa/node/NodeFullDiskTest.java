@@ -16,6 +16,7 @@ import io.balsa.disk.WatchedDisk;
 import io.balsa.log.LogStore;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -291,6 +292,7 @@ class NodeFullDiskTest {
     }
 
     /** In a cluster of two, the other node cannot lead alone, so the leader stays. An operator must not wait forever. */
+    @Thorough
     @Test
     void shouldAnswerQueriesWhenTheOtherOfTwoNodesStoresNothing() {
         final SimDisk[] disks = {new SimDisk(), new SimDisk()};

@@ -14,6 +14,7 @@ import io.balsa.disk.WatchedDisk;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -193,6 +194,7 @@ class NodeSnapshotTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldNotDelayOthersWhenTheDiskHasNoSpaceForANewLog() {
         final AtomicInteger fullId = new AtomicInteger();

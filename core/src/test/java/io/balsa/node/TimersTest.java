@@ -13,6 +13,7 @@ import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedClient;
@@ -63,6 +64,7 @@ class TimersTest {
     }
 
     /** No client writes anything, so no write is rejected. */
+    @Thorough
     @Test
     void shouldChangeTheLeaderWhenItHasNoSpaceForExpiredTimers() {
         final List<Member> members = List.of(LocalCluster.membersOnFreePorts(3));

@@ -2,6 +2,7 @@ package io.balsa.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ class ProcessRunTest {
     @TempDir
     private Path folder;
 
+    @Thorough
     @Test
     void shouldFindNoViolationWhenProcessesAreDisturbed() throws Exception {
         assertThat(new ProcessRun(1, 3, folder).run(Duration.ofSeconds(4))).isPositive();

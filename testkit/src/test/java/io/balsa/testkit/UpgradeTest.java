@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The test kit upgrades nodes to a new build of a service, and finds the usual mistakes in that build. */
 class UpgradeTest {
@@ -29,6 +30,7 @@ class UpgradeTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldAcceptANewBuildThatWaitsForItsVersion() {
         Simulated.cluster(() -> new Newer() {
                     @Override

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The gate accepts benchmarks that allocate nothing, and shows where others allocate. */
@@ -20,6 +21,7 @@ class AllocationGateTest {
     private Path directory;
 
     @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldDrawWhereWhenABenchmarkAllocates() throws Exception {
         final AllocationGate gate = gate("\\.AllocatingBenchmark\\.");
 
@@ -36,6 +38,7 @@ class AllocationGateTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldNameTheBenchmarkWhenNoFlameGraphCanBeDrawn() throws Exception {
         Files.writeString(directory.resolve("flame"), "in the way of the folder for the pages");
 

@@ -17,6 +17,7 @@ import io.balsa.node.RaftNode;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -54,6 +55,7 @@ class ArchiveCommandTest {
         archive = Files.createDirectory(folder.resolve("archive"));
     }
 
+    @Thorough
     @Test
     void shouldRestoreATimeAnIndexAndTheNewestState() {
         writeTwoValues();

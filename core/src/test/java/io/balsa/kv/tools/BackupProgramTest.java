@@ -24,6 +24,7 @@ import io.balsa.testing.Background;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -59,6 +60,7 @@ class BackupProgramTest {
     private final StringWriter help = new StringWriter();
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
+    @Thorough
     @Test
     void shouldContainAllAcknowledgedWritesWhenTakenUnderLoadAndRestored() {
         final int acknowledged;

@@ -31,6 +31,7 @@ import io.balsa.node.RaftNode;
 import io.balsa.testing.Ports;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import java.io.ByteArrayOutputStream;
@@ -172,6 +173,7 @@ class CertificateUsersTest {
     }
 
     /** The client would give up its session, and a command of it could still be applied after those of the next one. */
+    @Thorough
     @Test
     void shouldNotDenyTheSessionOfANewerLeaderWhenItIsCutOff() {
         final Member other = new Member(2, "127.0.0.1", Ports.free(), Ports.free());

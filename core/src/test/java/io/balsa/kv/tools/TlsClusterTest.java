@@ -15,6 +15,7 @@ import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Ports;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import java.io.IOException;
@@ -68,6 +69,7 @@ class TlsClusterTest {
         CloseHelper.closeAll(nodes);
     }
 
+    @Thorough
     @Test
     void shouldChangeToTlsNodeByNodeWhileClientsWrite() {
         for (int nodeId = 1; nodeId <= SIZE; nodeId++) {

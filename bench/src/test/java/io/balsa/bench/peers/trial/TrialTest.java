@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 final class TrialTest {
@@ -41,6 +42,7 @@ final class TrialTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldMeasureUntilTheNextCommandWhenTheLeaderIsKilled() throws Exception {
         final PeerTrial trial = run(PeerLoad.failover(256));
 
@@ -52,6 +54,7 @@ final class TrialTest {
     }
 
     @Test
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldMeasureUntilTheNextCommandWhenAllNodesStartAgain() throws Exception {
         final PeerTrial trial = run(PeerLoad.recovery(1, 4096));
 
