@@ -94,7 +94,7 @@
     <!-- Most tests wait for disks, elections and other processes. They use free ports and temporary folders, so two JVMs can run them. -->
     <test.jvms>2</test.jvms>
     <!--
-      Most tests end before the optimizing compiler of the JVM pays off. `.ci/run` removes these flags: optimized code also shows other races.
+      Most tests end before the optimizing compiler of the JVM pays off. The profile `thorough` has other flags.
     -->
     <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.flags>
 
@@ -588,6 +588,22 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!--
+      The tests as `.ci/run` runs them: with optimized code, which also shows other races. Compiler and collector share two processors with
+      the tests. With less inlining and the serial collector, they take much less of that time.
+    -->
+    <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>balsa.thorough</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <test.jvm.flags>-XX:+UseSerialGC -XX:InlineSmallCode=1000 -XX:FreqInlineSize=80</test.jvm.flags>
+      </properties>
     </profile>
     <!-- Measures at once: `mvn -Pbench verify` of the module bench. Tests and checks have their own command, `mvn verify`. -->
     <profile>
