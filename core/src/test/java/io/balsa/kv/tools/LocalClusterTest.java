@@ -188,6 +188,7 @@ class LocalClusterTest {
                         "node 1 started", "node 2 is a learner: voters=(1) learners=(2)", "node 2 votes: voters=(1 2)");
     }
 
+    @Thorough
     @Test
     void shouldJoinFromAnotherFolderAndMoveToOtherPorts() throws IOException {
         startOne("");
@@ -278,6 +279,7 @@ class LocalClusterTest {
     }
 
     /** The settings contain the path of the data. A node that used the old path would start without its data. */
+    @Thorough
     @Test
     void shouldKeepItsDataWhenItsFolderWasMoved() throws IOException {
         final Path before = folder.resolve("before");
@@ -306,6 +308,7 @@ class LocalClusterTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldFinishAnInterruptedAddWhenRunAgain() {
         final ClusterProcesses interrupted =
