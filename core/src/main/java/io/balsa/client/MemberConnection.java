@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *      +----------------------+----------------+---------------+-------------+
  * </pre>
  *
- * <p>For a node of the same process, the client starts the handshake at once. While it looks for the leader, the client stays connected to
- * a follower for a moment, because the follower reports a new leader at once.
+ * <p>With a node of the same process, the handshake starts at once. While the client looks for the leader, it stays connected to a follower
+ * for a moment, because the follower reports a new leader immediately.
  *
  * <p>Threading: one owner. Ownership: buffers given to the listener are borrowed.
  */
@@ -49,11 +49,11 @@ final class MemberConnection implements AutoCloseable {
         void onLost();
 
         /**
-         * A message that the connection does not handle itself.
+         * Receives a message that the connection does not handle itself.
          *
          * @param offset offset of the block
          * @param length length of the block and the bytes after it
-         * @return false if the message makes no sense
+         * @return false if the message is invalid
          */
         boolean onMessage(MessageHeaderDecoder header, DirectBuffer buffer, int offset, int length);
     }
@@ -168,8 +168,8 @@ final class MemberConnection implements AutoCloseable {
     }
 
     /**
-     * Writes the send buffer as far as the socket accepts it. A node that is no longer the leader gets the rest, too, and rejects it. If
-     * the bytes stayed in the buffer, the selector would report a writable socket again and again.
+     * Writes as much of the send buffer as the socket accepts. This continues even if the node is no longer the leader, and will reject the
+     * requests. If the bytes stayed in the buffer, the selector would report a writable socket again and again.
      */
     void flush(final long currentNs) {
         final boolean isOpen = phase != Phase.PAUSING && phase != Phase.LOOKING_UP && phase != Phase.CONNECTING;
@@ -223,12 +223,12 @@ final class MemberConnection implements AutoCloseable {
         return nodeId;
     }
 
-    /** Returns the origin of the node's log, 0 if unknown, as in the first release. */
+    /** Returns the origin of the node's log, 0 if unknown. Nodes of the first release do not report it. */
     long logOrigin() {
         return logOrigin;
     }
 
-    /** Returns whether the node has the first release. It closes the connection at requests that are newer. */
+    /** Returns whether the node runs the first release. Such a node closes the connection when it receives a newer kind of request. */
     boolean isFirstRelease() {
         return isFirstRelease;
     }
@@ -238,7 +238,7 @@ final class MemberConnection implements AutoCloseable {
         return String.valueOf(address);
     }
 
-    /** Returns how often a suitable node was found. */
+    /** Returns how many times the leader, or a chosen node, was found. */
     long found() {
         return found;
     }
@@ -377,7 +377,7 @@ final class MemberConnection implements AutoCloseable {
         return true;
     }
 
-    /** The body of a Pong names the members after they have changed. */
+    /** If the members have changed, the body of the Pong lists them. */
     private boolean onPong(final DirectBuffer buffer, final int bodyOffset, final int bodyLength) {
         if (bodyLength > 0 && wantsLeader) {
             final String members = buffer.getStringWithoutLengthUtf8(bodyOffset, bodyLength);
@@ -399,7 +399,7 @@ final class MemberConnection implements AutoCloseable {
         return true;
     }
 
-    /** Connects to the leader that a node names, or waits for the node to name one. */
+    /** Connects to the leader that a node has reported, or waits until the node reports one. */
     private void follow(final int leaderId, final String leaderAddress) {
         if (leaderId != 0 && !leaderAddress.isEmpty() && search.onHint(MemberAddress.parse(leaderAddress), nowNs)) {
             leave();
@@ -413,7 +413,7 @@ final class MemberConnection implements AutoCloseable {
     }
 
     /**
-     * Handles a rejection. Before the first successful connection, it is reported as an error of the user. Later, the client just tries
+     * Handles a rejection. Before the first successful connection, it is reported to the caller as an error. Later, the client just tries
      * another node.
      */
     private void onRefused(final boolean isMismatch, final String text) {

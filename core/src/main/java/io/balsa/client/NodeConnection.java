@@ -93,7 +93,7 @@ final class NodeConnection implements AutoCloseable {
     }
 
     /**
-     * Checks that the node is the one that it claims to be. Without TLS, there is nothing to check.
+     * Checks the identity of the node against its certificate. Without TLS, there is nothing to check.
      *
      * @throws IOException if the certificate belongs to another node or to a client
      */

@@ -125,8 +125,8 @@ public final class StatusProbe implements AutoCloseable {
     }
 
     /**
-     * Sets the proof that this client may administer the cluster, see {@link ClientConfig.Builder#credentials}. Requests for snapshots
-     * contain it.
+     * Sets the credentials that allow this client to administer the cluster, see {@link ClientConfig.Builder#credentials}. They are sent
+     * with requests for snapshots.
      */
     public void credentials(final byte[] credentials) {
         encoder.credentials(ClientConfig.checkedCredentials(credentials));
@@ -197,8 +197,9 @@ public final class StatusProbe implements AutoCloseable {
     }
 
     /**
-     * Sends the request. Repeats it on a new connection in two cases. The node has closed the kept connection, because it was idle or the node
-     * was restarted. Or the node sent nothing on a new connection: perhaps it does not use TLS yet, and the next connection may be plain.
+     * Sends the request. Repeats it on a new connection in two cases. First, the node has closed the old connection, because it was idle or
+     * the node was restarted. Second, the node sent nothing on a new connection: perhaps it does not use TLS yet, and the next connection
+     * may be plain.
      */
     private void askAgainIfCut(final long deadlineNs, final Runnable question, final BooleanSupplier isAnswered)
             throws IOException {

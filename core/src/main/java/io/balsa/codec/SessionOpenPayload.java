@@ -24,8 +24,8 @@ public final class SessionOpenPayload {
             MessageHeaderDecoder.ENCODED_LENGTH + SessionOpenEntryDecoder.maxResponseBytesEncodingOffset();
 
     /**
-     * The first limit for responses in bytes. It is valid until an entry contains another limit. It applies only to a log whose first entry
-     * contains an origin; the first release wrote no origin.
+     * The initial limit for the size of a response, in bytes. It is valid until an entry contains another limit. It applies only to a log
+     * whose first entry contains an origin; the first release wrote no origin.
      */
     public static final int FIRST_LIMIT = 64 << 10;
 

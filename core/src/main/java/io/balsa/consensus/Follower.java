@@ -38,7 +38,7 @@ final class Follower {
     private long wantedSnapshotIndex = NONE;
     private boolean snapshotRequestOwed;
     private long askedAtTick;
-    /** Whether the log had no room for entries, and has stored none since. */
+    /** Whether the log had no room for entries, and has not stored any entry since then. */
     private boolean lacksRoom;
 
     Follower(final RaftState state, final TickClock clock, final ReadIndexQueue reads, final LostEntries lostEntries) {
@@ -123,8 +123,8 @@ final class Follower {
     }
 
     /**
-     * Handles an append of the current leader if the log has no room for its entries. It still shows how far the logs are equal, and what is
-     * committed.
+     * Handles an append of the current leader if the log has no room for its entries. The append still shows up to which index the logs
+     * match, and what is committed.
      *
      * <p>The node acknowledges its entries only if the leader does not know about them yet. After each acknowledgement the leader would send
      * more entries at once.
@@ -190,7 +190,7 @@ final class Follower {
         return SnapshotVerdict.WANTED;
     }
 
-    /** Handles the confirmation of reads up to this one, which the current leader has sent. */
+    /** Handles the current leader's confirmation of all reads up to the given id. */
     void onReadConfirmed(final long readId, final long index) {
         if (reads.onLeaderConfirmed(readId, index)) {
             lostEntries.onReadConfirmed(readId, index);
@@ -216,7 +216,7 @@ final class Follower {
         acknowledge(index);
     }
 
-    /** Sends the answers to the leader that are now valid. */
+    /** Sends the leader all answers that may be sent now. */
     boolean drain(final RaftOutput output) {
         // The term must be durable first. Otherwise the node could answer, crash, and forget this term.
         if (state.leaderId() == 0 || !state.isHardStateDurable()) {
@@ -302,7 +302,7 @@ final class Follower {
         ackOwed = true;
     }
 
-    /** Stores a rejection with the highest index at which the logs may agree. So the leader can skip whole terms (paper, end of 5.3). */
+    /** Stores a rejection with the highest index at which the logs may agree. This lets the leader skip whole terms (paper, end of 5.3). */
     private void reject(final long prevIndex, final long prevTerm) {
         rejectedPrevIndex = prevIndex;
         rejectionHintIndex = state.terms().highestIndexNotAbove(prevIndex, prevTerm);

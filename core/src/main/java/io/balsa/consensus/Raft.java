@@ -76,7 +76,7 @@ public final class Raft implements RaftInput {
      * Assigns indexes to new entries. The caller must append the entries to its log, in order, before the next call on this object.
      *
      * @param entryCount number of entries, at least 1
-     * @param bytes length of all entries for the limit {@link RaftConfig#maxUncommittedBytes}
+     * @param bytes total length of the entries, which counts toward {@link RaftConfig#maxUncommittedBytes}
      * @return index of the first entry, or {@link Refusal#NOT_LEADER}, {@link Refusal#BACK_PRESSURED}, {@link Refusal#TERM_STARTING},
      *     {@link Refusal#TRANSFERRING}, {@link Refusal#NOT_A_MEMBER}
      */
@@ -84,7 +84,7 @@ public final class Raft implements RaftInput {
         return isLeader() ? roles.leader().propose(entryCount, bytes) : Refusal.NOT_LEADER;
     }
 
-    /** Same as {@link #propose(int, long)}, for entries whose bytes do not count for the limit. */
+    /** Same as {@link #propose(int, long)}, for entries whose bytes do not count toward the limit. */
     public long propose(final int entryCount) {
         return propose(entryCount, 0);
     }
@@ -123,7 +123,10 @@ public final class Raft implements RaftInput {
         return isLeader() ? roles.leader().requestLeaseRead(nowNs) : requestRead();
     }
 
-    /** Sets whether this node has a lease as leader, which needs messages. It always respects the leases of other leaders. */
+    /**
+     * Sets whether this node keeps a lease while it is leader. This costs extra messages. A node always respects the leases of other
+     * leaders.
+     */
     public void wantLease(final boolean isWanted) {
         roles.leader().reads().wantLease(isWanted);
     }
@@ -167,12 +170,14 @@ public final class Raft implements RaftInput {
     }
 
     /**
-     * Enables or disables group commit. With it, an entry is committed when a majority and voters in two zones have it.
+     * Enables or disables group commit. With group commit, an entry is committed when a majority has stored it, and it is stored in two
+     * zones.
      *
      * <p>While only one zone has running voters, nothing is committed. This also applies if all voters of the other zones have lost entries:
      * they return only after a new leader has committed an entry. Disable group commit until then.
      *
-     * <p>{@link Membership#needsTwoZones} enables it for each new leader. That leader must disable it to lift the rule without a second zone.
+     * <p>{@link Membership#needsTwoZones} enables it for each new leader. To remove that rule while no second zone is available, the leader
+     * must disable group commit first.
      */
     public void groupCommit(final boolean on) {
         tracker.groupCommit(on);
@@ -289,7 +294,7 @@ public final class Raft implements RaftInput {
         roles.onPartReceived(peerId);
     }
 
-    /** Reports the end of a snapshot for a peer: it arrived, was not needed, or failed. */
+    /** Reports that a snapshot transfer to a peer has ended: the snapshot arrived, was not needed, or could not be sent. */
     public void onSnapshotReport(final int peerId, final boolean succeeded) {
         final int slot = tracker.slotOf(peerId);
         if (isLeader() && slot >= 0) {
@@ -431,7 +436,7 @@ public final class Raft implements RaftInput {
     // ---- Output
 
     /**
-     * Calls the methods of {@link RaftOutput}, in their order, for everything that must happen.
+     * Reports all pending actions to a {@link RaftOutput}. Its methods are called in the order of their declaration.
      *
      * @return true if any method was called
      */

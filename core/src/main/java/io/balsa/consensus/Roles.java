@@ -38,7 +38,7 @@ final class Roles {
     private long heardAtTick;
     /** Tick of the last answer to a part of a message. */
     private long partAnsweredAtTick;
-    /** Term of the sender of the newest vote message, or a higher one. */
+    /** Upper bound for the term of the node that sent the newest vote message. */
     private long tellerTerm;
 
     private Role toldRole = Role.FOLLOWER;
@@ -96,8 +96,8 @@ final class Roles {
     }
 
     /**
-     * Returns whether this node can become a candidate. It must be a voter with payloads and without lost entries. No snapshot or
-     * membership change may be pending that could remove its vote.
+     * Returns whether this node can become a candidate. It must be a voter, must not be a witness, and must not have lost entries. It must
+     * also have no pending snapshot or membership change, which could remove it from the voters.
      */
     boolean isPromotable() {
         final Membership membership = tracker.membership();
@@ -196,9 +196,8 @@ final class Roles {
         if (isLeader()) {
             leader.onQuorumMoved();
         } else if (wasVoteUnderWay && !isVoteUnderWay()) {
-            // The vote is durable only now, so restart the election timeout. The disks of other voters may be as slow,
-            // and busy when the
-            // candidate asks.
+            // The vote is durable only now, so restart the election timeout. The disks of other voters may be just as
+            // slow, and may be busy when the request arrives.
             final long syncTicks =
                     Math.min(timer.elapsedTicks(), LONGEST_SYNC * state.config().electionTicks());
             timer.onHeard();
@@ -216,8 +215,7 @@ final class Roles {
             leader.stop();
         }
         // A higher term alone does not restart the election timeout (paper, figure 2, "Rules for Servers"). Otherwise a
-        // candidate with an old log, which cannot win but tries again quickly, would prevent the elections of all
-        // others.
+        // candidate with an old log could block all other elections: it cannot win, but it retries quickly.
         if (state.role() != Role.FOLLOWER || leaderId != 0) {
             timer.restart();
         }

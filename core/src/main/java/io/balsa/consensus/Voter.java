@@ -24,8 +24,8 @@ final class Voter {
     /**
      * Answers a vote request of the current term, or a pre-vote request of the current or a later term.
      *
-     * @param outranked whether this node has a higher priority than the candidate, so it grants its vote only if the candidate's log is
-     *     longer
+     * @param outranked whether this node has a higher priority than the candidate, in which case it grants its vote only if the candidate's
+     *     log is longer
      */
     void onRequest(
             final int from,

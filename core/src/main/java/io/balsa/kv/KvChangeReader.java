@@ -23,7 +23,10 @@ final class KvChangeReader {
         this(queries, Runtime.getRuntime().maxMemory() / HEAP_SHARE);
     }
 
-    /** @param mostPreviousBytes maximum length of the previous values of a transaction that needs several responses; if there are more, they are omitted */
+    /**
+     * @param mostPreviousBytes applies to a transaction that needs several responses: if its previous values have more bytes than this,
+     *     they are omitted
+     */
     KvChangeReader(final UnaryOperator<byte[]> queries, final long mostPreviousBytes) {
         this.queries = queries;
         this.mostPreviousBytes = mostPreviousBytes;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The entry frames at the end of an append request, unchanged from the network.
  *
- * <p>{@link #check} must succeed before any other method is called. When the core has seen the message, its entries are written to the log
- * and acknowledged.
+ * <p>{@link #check} must succeed before any other method is called. After the core has accepted the message, its entries are written to the
+ * log and acknowledged.
  *
  * <p>Threading: one thread. Ownership: the buffer is borrowed from {@link #wrap} until the message has been handled.
  */
@@ -101,7 +101,10 @@ final class AppendEntries {
         return membershipHeld;
     }
 
-    /** Returns whether all entries are empty in the leader's log, and not only in the form for a witness. They must have been checked. */
+    /**
+     * Returns whether all entries are empty in the leader's log, as opposed to entries whose payloads were removed for a witness. They must
+     * have been checked.
+     */
     boolean areEmpty() {
         return areEmpty && !isAnyWithheld;
     }

@@ -37,7 +37,7 @@ final class AppendMessages {
         this.counters = counters;
     }
 
-    /** From now on, writes entries in the form for a witness. */
+    /** From now on, removes the payloads of entries before it writes them, as a witness must. */
     void storeNoPayloads() {
         witnessEntries = new WitnessEntries();
     }
@@ -105,7 +105,7 @@ final class AppendMessages {
     }
 
     /**
-     * Returns how many of the message's first entries the log already has. If the log has the last of them, it also has all before it
+     * Returns how many of the message's first entries the log already has. If the log has the last of them, it also has all earlier ones
      * (paper, 5.3), so they need not be written.
      */
     private int heldCount(final long prevIndex, final long entriesTerm, final int entryCount) {
@@ -118,7 +118,7 @@ final class AppendMessages {
     }
 
     /**
-     * Appends the message's entries from {@code firstIndex} on. Entries that the log already has there come from another leader and are
+     * Appends the message's entries from {@code firstIndex} on. Any existing entries from that index on come from another leader, and are
      * removed.
      */
     private void write(final long firstIndex, final long prevIndex, final int entryCount) {

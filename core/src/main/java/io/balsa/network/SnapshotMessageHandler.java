@@ -45,7 +45,7 @@ public interface SnapshotMessageHandler {
      */
     void onSnapshotGone(int from, SnapshotId newest);
 
-    /** The transfer of a snapshot that this node may have offered has ended. */
+    /** Called when a snapshot transfer has ended. This node may have offered the snapshot. */
     void onSnapshotEnded(int from, long term, long index, boolean succeeded);
 
     /** The connection to a member has ended. Messages that were being sent may be lost. */

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles client requests: appends commands to the log at the index that {@link Raft#propose} gives them, and queues queries.
  *
- * <p>A request that must wait stays in the ring, together with all later requests. A request that this node cannot handle is rejected once.
+ * <p>A request that must wait stays in the ring, together with all later requests. A request that this node cannot handle is rejected, and
+ * removed from the ring.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -325,7 +326,7 @@ final class ClientRequests implements IngressHandler {
         othersFull = isRefusing;
     }
 
-    /** Returns whether this leader has rejected a command because of a full disk, and would reject it again now. */
+    /** Returns whether this leader has rejected a command because of a full disk, and that command still does not fit. */
     boolean isDiskFull() {
         return diskFull && !log.canTake(missedBytes);
     }

@@ -11,8 +11,8 @@ import org.agrona.DirectBuffer;
 /**
  * Applies membership entries in log order, so they take effect at the same index on all nodes.
  *
- * <p>Each change was checked before it was proposed. If it is still not possible, for example because it comes from a leader that was
- * replaced, it has no effect on any node.
+ * <p>Each change was checked before it was proposed. A change can be invalid nevertheless, for example if it comes from a leader that was
+ * replaced. It then has no effect on any node.
  *
  * <p>Threading: the consensus duty cycle, which applies.
  */

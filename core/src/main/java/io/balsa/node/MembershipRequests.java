@@ -28,7 +28,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>When the future is complete, former voters may be stopped, and any minority of the new voters may fail, including the leader. By then,
  * the others must know that the change is committed. Otherwise they would wait for the votes of the former voters forever.
  *
- * <p>So the leader adds an entry without effect. A log that contains it proves that the change before it is committed
+ * <p>So the leader appends a no-op membership entry. A log that contains this entry proves that the change before it is committed
  * ({@link Raft#onMembershipEntry}). When the entry is applied, a majority of the new voters has it. If the leader is no longer a voter, it
  * stays leader until then.
  *
@@ -128,8 +128,8 @@ final class MembershipRequests {
     }
 
     /**
-     * Returns whether a majority of the voters after a change is connected. If commits need two zones, these voters must also be in two
-     * zones.
+     * Returns whether a majority of the voters that remain after a change is connected. If commits need two zones, these voters must also
+     * be in two zones.
      */
     boolean leavesQuorum(final MembershipChange wanted) {
         return neededId(wanted, isConnected) == 0 && zoneRule.allows(wanted);
@@ -172,7 +172,10 @@ final class MembershipRequests {
         return isSafe ? 0 : missingId;
     }
 
-    /** Returns the id of a voter that is behind the given index, if the majority after a change would need it; otherwise 0. */
+    /**
+     * Returns the id of a voter that has not reached the given index, and that the majority would need after a change. Returns 0 if there
+     * is none.
+     */
     private int neededId(final MembershipChange wanted, final long index) {
         return neededId(wanted, memberId -> {
             final int slot = raft.membership().slotOf(memberId);
@@ -248,7 +251,7 @@ final class MembershipRequests {
     /** @param index index of the entry, or a {@link Refusal} */
     private void onProposed(final long index, final VoterAdmission admission) {
         if (index == Refusal.JOINT && admission.wanted().liftsZoneRule()) {
-            // There is no rule to lift, and a joint membership has no entry without effect.
+            // The two-zone rule is already off, and a joint membership has no no-op entry.
             admission.done().complete(raft.membership());
         } else if (index < 0) {
             admission.done().completeExceptionally(refused((int) index, admission));
@@ -294,7 +297,7 @@ final class MembershipRequests {
         return index;
     }
 
-    /** Returns why this node does not pass a change to the core, 0 for no reason. */
+    /** Returns why this node does not pass a change to the core, or 0 if it does. */
     private int refusalOf(final MembershipChange change, final int frameBytes, final long storedIndex) {
         if (neededId(change, isConnected) != 0) {
             return Refusal.NOT_CONNECTED;
@@ -319,14 +322,15 @@ final class MembershipRequests {
         return 1;
     }
 
-    /** Handles an applied membership entry. If the leader ends a joint membership by itself, the change is not complete before that. */
+    /** Handles an applied membership entry. If the leader ends a joint membership automatically, the change is complete only after that. */
     void onApplied(final long index, final Membership before, final Membership now) {
         if (!raft.isLeader() || (now.isJoint() && now.autoLeave())) {
             return;
         }
         confirmationOwed = changesQuorum(before, now);
         if (confirmationOwed) {
-            // An empty entry would end a joint membership. There, only a new zone rule is confirmed, by repeating it.
+            // An empty entry would end a joint membership. So in a joint membership, only a change of the zone rule is
+            // confirmed, by repeating that change.
             confirmation = now.isJoint() ? MembershipChange.twoZones(now.needsTwoZones()) : VoterAdmission.NOTHING;
             return;
         }
@@ -350,7 +354,7 @@ final class MembershipRequests {
         return !now.isJoint() && (before.isJoint() || !Arrays.equals(before.voters(), now.voters()));
     }
 
-    /** Handles a change of the role or term. The next leader decides about the changes of a former leader. */
+    /** Handles a change of the role or term. If this node is no longer leader, the next leader decides whether its changes take effect. */
     void onRoleChange() {
         changes.removeIf(change ->
                 (!raft.isLeader() || raft.term() != change.term()) && forsake(change.done(), "leadership was lost"));

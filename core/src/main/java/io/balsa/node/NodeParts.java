@@ -209,7 +209,7 @@ final class NodeParts implements AutoCloseable {
         return snapshots;
     }
 
-    /** Returns the agent for all disk work except syncs. Without a separate thread for it, this includes the next log segment. */
+    /** Returns the agent for all disk work except syncs. It also prepares the next log segment, unless a separate thread does that. */
     Agent diskAgent() {
         return diskAgent;
     }
@@ -238,7 +238,7 @@ final class NodeParts implements AutoCloseable {
         return metrics;
     }
 
-    /** Closes all parts, newest first. The log is synced before, except after an error of the log. */
+    /** Closes all parts, newest first. The log is synced first, unless it has failed. */
     @Override
     public void close() {
         CloseHelper.closeAll(opened);

@@ -72,13 +72,13 @@ public enum NodeSetting {
     SYNC_THREADS("sync.threads", 1, 1, LogSyncAgent.MOST_THREADS, "threads that sync the log"),
     /** Maximum number of client connections. */
     MAX_CONNECTIONS("connection.max", 256, 1, 65_000, "client connections"),
-    /** Length of a buffer of a client connection. Answers that the client has not read yet can use several. */
+    /** Size of one buffer of a client connection. Answers that the client has not read yet can fill several buffers. */
     CONNECTION_BUFFER_BYTES("connection.buffer.bytes", 256 << 10, 4 << 10, 64 << 20, "bytes per client buffer"),
     /** A connection without any data for this time is closed. Clients send pings more often. */
     CLIENT_IDLE_MS("connection.idle.ms", 60_000, 1_000, 86_400_000, "milliseconds a client may be silent"),
     /**
-     * Maximum length of the entries in an append message. At most a quarter of {@link #SEGMENT_BYTES} is used, or {@link #MAX_COMMAND_BYTES} if
-     * that is more.
+     * Maximum length of the entries in an append message. The value is capped at a quarter of {@link #SEGMENT_BYTES}, or at
+     * {@link #MAX_COMMAND_BYTES} if that is larger.
      */
     APPEND_MAX_BYTES(
             "append.max.bytes", 256 << 10, 4 << 10, PeerMessage.MAX_APPEND_BYTES, "bytes in an append message"),
@@ -95,9 +95,9 @@ public enum NodeSetting {
     /** Number of applied entries between two snapshots. 0: the node takes no snapshots and keeps the whole log. */
     SNAPSHOT_ENTRIES("snapshot.entries", 1_000_000, 0, Long.MAX_VALUE / 2, "entries applied between snapshots"),
     /**
-     * Length of the log after which a snapshot is taken, even if {@link #SNAPSHOT_ENTRIES} is not reached. With large entries, the log
-     * stays shorter and the node restarts faster. The length is counted in whole segments. If the last snapshot is larger than this value,
-     * its length is used instead.
+     * Size of the log at which a snapshot is taken, even if {@link #SNAPSHOT_ENTRIES} is not reached. With large entries, the log stays
+     * shorter and the node restarts faster. The length is counted in whole segments. If the last snapshot is larger than this value, the
+     * limit is the size of that snapshot.
      */
     SNAPSHOT_LOG_BYTES(
             "snapshot.log.bytes",
@@ -106,7 +106,7 @@ public enum NodeSetting {
             1L << 50,
             "bytes of log between snapshots, or as many as the last one has"),
     /**
-     * Number of entries that the log keeps although all snapshots contain them. A follower that misses more entries may get a snapshot
+     * Number of entries that the log keeps even though all its snapshots cover them. A follower that misses more entries may get a snapshot
      * instead.
      */
     LOG_TAIL_ENTRIES("log.tail.entries", 100_000, 0, Long.MAX_VALUE / 2, "entries to keep that all snapshots contain"),
@@ -149,8 +149,8 @@ public enum NodeSetting {
     /** Maximum number of log segments that are mapped into memory. This limits the address space of the log. */
     MAPPED_SEGMENTS("log.mapped.segments", 64, 4, 1 << 16, "log segments mapped at a time"),
     /**
-     * Newest version of the peer protocol that the node uses. With an older version, the node behaves like an older release for the other
-     * members. During an upgrade, new features then stay off until the operator removes this setting. 0: the newest version.
+     * Newest version of the peer protocol that the node uses. With an older version, the node behaves like an older release toward the
+     * other members. During an upgrade, new features then stay off until the operator removes this setting. 0: the newest version.
      */
     PEER_VERSION(
             "peer.version",
@@ -159,9 +159,9 @@ public enum NodeSetting {
             ProtocolVersions.SPOKEN.newest(),
             "newest version of the peer protocol to use, 0 for the newest one"),
     /**
-     * Newest command version that this node accepts. No member activates a version above the lowest value of all nodes, see
-     * {@link StateMachine#commandVersion}. So all nodes can still return to an older build. It does not change a version that is already
-     * active.
+     * Newest command version that this node accepts. The cluster activates no version above the lowest value that any node has for this
+     * setting, see {@link StateMachine#commandVersion}. So all nodes can still return to an older build. The setting does not affect a
+     * version that is already active.
      */
     MAX_COMMAND_VERSION(
             "max.command.version",
@@ -251,7 +251,7 @@ public enum NodeSetting {
     /**
      * Checks the range of a value and returns it.
      *
-     * @throws IllegalArgumentException if the value is out of range; names the setting, its range and the value
+     * @throws IllegalArgumentException if the value is out of range; the message names the setting, its range and the value
      */
     public long check(final long value) {
         if (value < min || value > max) {
@@ -261,7 +261,7 @@ public enum NodeSetting {
         return value;
     }
 
-    /** Returns whether a reader would mistake the letter after a number for minutes. For Balsa, it means a power of 1024. */
+    /** Returns whether a user could read the suffix {@code m} as minutes. In Balsa, the suffix means a power of 1024. */
     private boolean isAmbiguous(final int shift) {
         return shift == 20 && (key.endsWith(".ms") || key.endsWith(".us"));
     }

@@ -16,14 +16,14 @@ import org.agrona.concurrent.Agent;
  * <p>Threading: the consensus duty cycle. {@link #doWork} writes the file and runs on the thread for disk work.
  */
 final class PeerIndexes implements Agent {
-    /** The last index that another node has had. */
+    /** The highest index that another node has reported. */
     static final class HeldIndex {
         private final int nodeId;
         /** Written by the duty cycle and read by the thread that writes the file. */
         private final AtomicLong heldIndex;
 
         private long writtenIndex;
-        /** Whether a value of the peer was synced since the start of this node. */
+        /** Whether an index of this peer was synced to disk since this node started. */
         private boolean isDurable;
 
         private HeldIndex(final int nodeId, final long storedIndex) {
@@ -40,7 +40,7 @@ final class PeerIndexes implements Agent {
             return heldIndex.getPlain();
         }
 
-        /** Sets a higher index, which reaches the file later. */
+        /** Sets a higher index, which is written to the file later. */
         void set(final long index) {
             heldIndex.setRelease(index);
         }
@@ -48,7 +48,7 @@ final class PeerIndexes implements Agent {
 
     private final int nodeId;
     private final PeerIndexFile file;
-    /** The nodes in the file, and those that were connected since the start. A new one replaces the array. */
+    /** The nodes in the file, and those that were connected since the start. Adding a node replaces the array. */
     private volatile HeldIndex[] known;
 
     private boolean hasFailed;

@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>the zone of the sender, see {@link Zones}
  *   <li>how much of the log the sender has, which the receiver stores in its {@link PeerIndexes}
- *   <li>how much of the log the receiver has had, so that it can detect a loss before any node asks for its vote: {@link Raft#onRecalled}
+ *   <li>how much of the log the receiver once had, so that the receiver can detect a loss before any node asks for its vote:
+ *       {@link Raft#onRecalled}
  *   <li>the newest command version that the sender can apply, see {@link CommandVersions}, or that it is a witness
  * </ul>
  *
- * <p>A node repeats its report once per minimum election timeout if it has more of the log. Zone and command version are not stored, because the
- * member may return with other settings or another build.
+ * <p>If its log has grown, a node repeats its report, at most once per minimum election timeout. Zone and command version are not stored,
+ * because the member may return with other settings or another build.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -99,7 +100,7 @@ final class PeerReports implements IndexReportHandler {
             if (peer.toldIndex == UNTOLD || (isDue && peer.toldIndex < ownIndex)) {
                 tell(peer);
             } else if (isDue) {
-                // No commit may be possible until the peer knows the zone, so a lost message must not be final.
+                // Commits may be blocked until the peer knows the zone, so a lost message must be repeated.
                 tellZone(peer);
             }
         }

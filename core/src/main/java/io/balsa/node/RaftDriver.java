@@ -40,8 +40,8 @@ final class RaftDriver {
      *
      * <ul>
      *   <li>Listeners learn that this node may lose leadership, because a message may help to elect another node.
-     *   <li>The mark of a loss is removed if this node may vote again. The leader may learn from a message that this node has all entries. The
-     *       cluster may then need its vote, even after a crash.
+     *   <li>If this node may vote again, the mark that it has lost entries is removed. The leader may learn from a message that this node
+     *       has all entries. The cluster may then need its vote, even after a crash.
      * </ul>
      */
     int drain(final long nowNs) {

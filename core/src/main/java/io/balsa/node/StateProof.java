@@ -8,7 +8,7 @@ import io.balsa.network.Transport;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Decides whether the state of this node is new enough to answer a query without sending messages; see {@link ReadMode}.
+ * Decides whether the state of this node is fresh enough to answer a query without sending messages; see {@link ReadMode}.
  *
  * <p>For queries with a maximum age, this node must know a time at which its state contained everything committed. So it records the
  * current time and requests a read from the core, as for a linearizable query. When it has applied the confirmed index, its state is at
@@ -57,13 +57,16 @@ final class StateProof {
                                 && raft.status().mayAnswer()));
     }
 
-    /** The leader has not confirmed reads for a long time. The core still asks it, so that this node learns when it can. */
+    /**
+     * The leader has not confirmed reads for a long time. The core still asks it, so that this node notices when the leader confirms reads
+     * again.
+     */
     void onOverdue() {
         isOverdue = true;
     }
 
     /**
-     * Returns whether the current state is new enough.
+     * Returns whether the current state is fresh enough.
      *
      * @param maxAgeNs maximum age in nanoseconds; negative for a linearizable query that accepts the lease of the leader
      */

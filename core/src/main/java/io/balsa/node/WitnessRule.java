@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Ensures that the nodes with the setting {@link NodeSetting#WITNESS} are exactly the witnesses of the membership. The core knows only the
  * membership. The package page describes what else differs on a witness.
  *
- * <p>A witness joins as a learner, like any node. As a learner, it may get entries that the leader then loses in a crash, and would reject all
- * candidates. So a witness is added only if the full voters are a majority without it.
+ * <p>A witness joins as a learner, like any node. As a learner, it may get entries that the leader then loses in a crash, and would then
+ * reject all candidates. So a witness is added only if the full voters are a majority without it.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -72,7 +72,7 @@ final class WitnessRule {
         }
     }
 
-    /** Stops a witness that the core would let become leader, with a log that lacks the commands. Called whenever the core gets a membership. */
+    /** Stops a witness if the core could make it leader, because its log lacks the commands. Called whenever the core gets a membership. */
     void checkOwnRole() {
         if (isThisWitness && isFullVoter(raft.membership(), nodeId)) {
             throw new IllegalStateException(
@@ -130,7 +130,10 @@ final class WitnessRule {
         return memberId == nodeId ? ownVersion : versionOf.applyAsInt(memberId);
     }
 
-    /** Returns the form of a change that is safe now. While witnesses remain, a full voter leaves only through a joint membership. */
+    /**
+     * Returns a form of the change that is safe with the current membership. While witnesses remain, a full voter leaves only through a
+     * joint membership.
+     */
     MembershipChange safeForm(final MembershipChange change) {
         final Membership now = raft.membership();
         final Membership next = MembershipChanger.applyIfAllowed(now, change);

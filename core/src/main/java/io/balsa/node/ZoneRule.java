@@ -14,10 +14,12 @@ import java.util.stream.IntStream;
  * Applies the two-zone rule to membership changes on the leader. With this rule, a commit needs voters in two zones; see
  * {@link Membership#needsTwoZones}.
  *
- * <p>The rule begins only if all members have reported a zone. Older releases report none, so no member misreads its entry.
+ * <p>The rule can be turned on only if all members have reported a zone. Older releases report no zone, so they never receive an entry that
+ * they would misread.
  *
- * <p>An operator must be able to lift the rule while a zone is away. The rule itself would block that entry, and the entries before it. So the
- * leader suspends the rule as long as it works on such a request. If the request fails, or another node becomes leader, the rule applies again.
+ * <p>An operator must be able to lift (turn off) the rule while a zone is unreachable. The rule itself would block that entry, and the
+ * entries before it. So the leader suspends the rule as long as it works on such a request. If the request fails, or another node becomes
+ * leader, the rule applies again.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -82,7 +84,8 @@ final class ZoneRule {
     }
 
     /**
-     * Suspends the rule, and returns the change that lifts it. Without the rule, that is a change without effect, which older releases can read.
+     * Suspends the rule, and returns the change that lifts it. If the rule is already off, returns a no-op change, which older releases can
+     * read.
      */
     MembershipChange suspend() {
         ignoreZones();
@@ -114,7 +117,7 @@ final class ZoneRule {
         }
     }
 
-    /** Returns a future for a request to lift the rule. Its end also ends the suspension, and then completes the future of the caller. */
+    /** Returns a future for a request to lift the rule. When it completes, the suspension ends, and then the caller's future completes. */
     CompletableFuture<Membership> resumeBefore(final CompletableFuture<Membership> done) {
         liftCount++;
         final CompletableFuture<Membership> ended = new CompletableFuture<>();

@@ -7,7 +7,8 @@ import org.agrona.DirectBuffer;
  *
  * <p>Events are part of the replicated state, so a client also receives them after a new connection or a change of leader. Each session
  * keeps its newest events. Their memory is limited to {@code session.reply.bytes} divided by {@code session.max}, but at least
- * {@value #MAX_LENGTH} bytes and at most 1 MiB. If a client is so slow that older events are gone, it learns which ones it has missed.
+ * {@value #MAX_LENGTH} bytes and at most 1 MiB. If a client is so slow that older events are discarded, it is told which events it has
+ * missed.
  *
  * <p>Threading: the apply thread, and only while the state machine applies a command or an expired timer, or handles the start or end of a
  * session.

@@ -33,8 +33,8 @@ public final class TlsRecord {
     }
 
     /**
-     * Returns whether the first bytes from a node say that it requires TLS. In a plain answer, they would be the length of a message of 193 KiB,
-     * and the first message is always shorter.
+     * Returns whether the first bytes from a node say that it requires TLS. A plain answer cannot start with these bytes: they would mean a
+     * length of 193 KiB, and the first message is always shorter.
      *
      * @param first the first four bytes as a big-endian number
      */

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The full nodes 1 and 2 have started a cluster, and node 1 leads. Node 3 runs as a witness, but is no member yet. */
+/** The full nodes 1 and 2 have started a cluster, and node 1 leads. Node 3 runs as a witness, but is not a member yet. */
 class WitnessNodeTest {
     private static final Consumer<NodeConfig.Builder> FULL = config -> {};
     private static final Consumer<NodeConfig.Builder> WITNESS = config -> config.set(NodeSetting.WITNESS, 1);

@@ -58,8 +58,8 @@ enum FaultKind {
     /** A node is shut down normally and starts with other settings. */
     RESTART,
     /**
-     * A node is disconnected from the others and from some clients. Parameter: bit set with those clients; and, for five or more nodes,
-     * whether another node is on its side.
+     * A node is disconnected from the others and from some clients. Parameter: a bit set with those clients. With five or more nodes, it
+     * also says whether another node is disconnected together with it.
      */
     ISOLATE,
     /** A node receives messages but cannot send any. */
@@ -107,7 +107,7 @@ enum FaultKind {
     LOST_FILE,
     /**
      * Syncs have no effect but report success, until the power is cut; parameter as for a crash. The node continues with the remaining data
-     * if it finds the damage, or if all other nodes remember that it had more, as below. Otherwise it cannot know of the loss, and its
+     * if it finds the damage, or if all other nodes remember that it had more entries. Otherwise it cannot know of the loss, and its
      * operator replaces it.
      */
     LOST_SYNC,

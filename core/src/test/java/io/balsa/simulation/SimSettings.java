@@ -40,7 +40,7 @@ final class SimSettings {
     private static final double ANSWER_NS = 2.5e9;
 
     private static final int TAIL_ENTRIES = 100;
-    /** Those that a node keeps, the next one, and one more for its growth. */
+    /** Room for the snapshots that a node keeps, for the next snapshot, and for one more to allow for growth. */
     private static final long SMALL_DISK_SNAPSHOTS = SNAPSHOTS_RETAINED + 2;
 
     private static final long SMALL_DISK_SEGMENTS = 8;
@@ -229,9 +229,9 @@ final class SimSettings {
 
     /**
      * Returns the highest number of entries in a log. It consists of the entries since the oldest snapshot, the entries kept before it, and
-     * the rest of the first segment. For each snapshot, that is at most 1.5 intervals, plus the entries appended while one is written.
-     * While a member receives a snapshot, the log also waits for it, even if the member does not answer. A service may start any number of
-     * timers, each of which adds an entry.
+     * the rest of the first segment. Each snapshot accounts for at most 1.5 intervals, plus the entries that are appended while it is
+     * written. While a member receives a snapshot, the log also waits for it, even if the member does not answer. A service may start any
+     * number of timers, each of which adds an entry.
      */
     long mostLogEntries() {
         if (service != null || areDisksSmall) {

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the replicas of one run get the same results from the same commands. The first node that applies a command sets the result
- * that all others must get. That node has applied all earlier commands, or has loaded a snapshot that contains them.
+ * Checks that the replicas of one run get the same results from the same commands. The first node that applies a command defines the
+ * expected result for all others. That node has applied all earlier commands, or has loaded a snapshot that contains them.
  *
  * <p>Threading: one thread.
  */
@@ -24,7 +24,7 @@ final class Replicas<C, Q, R> {
     private final long seed;
     private final boolean comparesAll;
     private final Map<Long, Applied> applied = new HashMap<>();
-    /** Like {@link #applied}, for the nodes that do not have the same build as the first one. */
+    /** Like {@link #applied}, for the nodes that run a different build than the node that applied the command first. */
     private final Map<Long, Applied> appliedByOthers = new HashMap<>();
 
     private final @Nullable Function<? super C, ? extends R> model;
@@ -69,9 +69,7 @@ final class Replicas<C, Q, R> {
                     && (hash == other.hash || isPrevious != other.isPrevious);
         }
 
-        /**
-         * Returns the message that a client gets. A client gets the reason of a rejection. After any other exception, it gets no message.
-         */
+        /** Returns the message that a client gets. For a rejection, this is the reason. For any other exception, there is no message. */
         private String reason() {
             if (failure == null) {
                 return "none";

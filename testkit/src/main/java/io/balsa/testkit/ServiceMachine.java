@@ -24,8 +24,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of a service on one node, beside the registers of the simulator. For each register command, the service gets one
- * generated command. That command depends only on the log index.
+ * The state machine of a service on one node, which runs next to the simulator's own state machine of registers. For each register command,
+ * the service gets one generated command. That command depends only on the log index.
  */
 class ServiceMachine implements SessionStateMachine {
     /**
@@ -260,7 +260,7 @@ class ServiceMachine implements SessionStateMachine {
         }
     }
 
-    /** Returns a hash of both hashes of the service, so that a wrong {@link StateMachine#quickHash} is found, too. */
+    /** Combines both hashes of the service, so that a wrong {@link StateMachine#quickHash} is found, too. */
     private long hash() {
         return machine.stateHash() + machine.quickHash();
     }
@@ -271,7 +271,7 @@ class ServiceMachine implements SessionStateMachine {
         registers.close();
     }
 
-    /** Counts a timer. Returns whether the service gets it, which is the same on all nodes. */
+    /** Counts a timer. Returns whether the service is notified of it. The result is the same on all nodes. */
     final boolean takesTimer() {
         idleTimers++;
         return idleTimers <= MOST_IDLE_TIMERS;

@@ -23,7 +23,7 @@ public record LoadResult(
         double measuredSeconds,
         LatencyTrack response,
         LatencyTrack service) {
-    /** Smallest share of an open loop's commands that must be answered in time. With fewer, its results are meaningless. */
+    /** Smallest share of an open loop's commands that must be answered in time. With a smaller share, the results are meaningless. */
     public static final double REQUIRED_SHARE = 0.99;
 
     /** Returns the answers per second in the measured part. */

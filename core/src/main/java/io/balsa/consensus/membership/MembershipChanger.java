@@ -9,7 +9,7 @@ import io.balsa.consensus.membership.MembershipRefusedException.Reason;
  *
  * <p>A witness stays a witness until it is removed, and a voter never becomes a witness. Otherwise, the leader could apply the change
  * earlier than the node itself. The node would then store entries without payloads, treat them as complete, and become a candidate with
- * them. A removed node can return as the other kind of member only with an empty log, and should get a new id.
+ * them. A removed witness can return as a full voter, or the reverse, only with an empty log. It should get a new id.
  *
  * <p>Threading: stateless.
  */
@@ -17,7 +17,7 @@ public final class MembershipChanger {
     private MembershipChanger() {}
 
     /**
-     * Applies a change in the way that it requests.
+     * Applies a change with the transition that the change specifies.
      *
      * @throws MembershipRefusedException if the change is not allowed
      */
@@ -58,7 +58,7 @@ public final class MembershipChanger {
     /**
      * Applies any number of operations and keeps the old voters as the outgoing half.
      *
-     * @param autoLeave whether the leader ends the joint membership by itself
+     * @param autoLeave whether the leader ends the joint membership automatically
      * @throws MembershipRefusedException if the membership is joint or has no voters, or if no voter would remain
      */
     public static Membership enterJoint(

@@ -78,13 +78,13 @@ final class ClusterMembers {
         }
     }
 
-    /** Requires or lifts the rule that commits need two zones. */
+    /** Turns on or off the rule that commits need two zones. */
     void twoZones(final boolean isNeeded) {
         out.println((isNeeded ? "commits need two zones: " : "commits need only a majority: ")
                 + ClusterChange.twoZones(administrator(), isNeeded));
     }
 
-    /** Removes a node from the members. An unknown id is no error: the command may be repeated, and a learner may have no address. */
+    /** Removes a node from the members. An unknown id is not an error: the command may be repeated, and a learner may have no address. */
     void remove(final int nodeId) {
         change(ClusterOperation.REMOVE, nodeId, "is not a member now");
     }
@@ -106,7 +106,7 @@ final class ClusterMembers {
     }
 
     /**
-     * Adds a learner for a node that does not run yet, and returns its settings.
+     * Adds a node that is not running yet as a learner, and returns its settings.
      *
      * @param nodeId id for the new node, 0 for any
      */
@@ -116,7 +116,7 @@ final class ClusterMembers {
         return settings;
     }
 
-    /** Makes the running learner at an address a voter or a witness, according to its settings, when it has caught up. */
+    /** Waits until the learner at an address has caught up. Then makes it a voter or a witness, according to its settings. */
     void promote(final int nodeId, final String address) {
         if (awaitCaughtUp(address).isWitness()) {
             change(ClusterOperation.ADD_WITNESS, nodeId, "votes as a witness");
@@ -125,7 +125,10 @@ final class ClusterMembers {
         }
     }
 
-    /** Rejects a witness that the leader would reject, before it is a learner. Without a leader, there is no check until then. */
+    /**
+     * Checks whether the leader would accept another witness, before the node is added as a learner. Without a leader, there is no check
+     * until then.
+     */
     void checkRoomForWitness() {
         // Only the answer to a change names the voters. A transfer to the current leader changes nothing.
         survey().reports().stream()

@@ -61,7 +61,7 @@ public final class ClusterProcesses extends ClusterFolder {
     }
 
     /**
-     * Creates the folder of a cluster, or updates that of a stopped one, which keeps its data. Does not start any node.
+     * Creates the folder of a cluster, or updates the folder of a stopped cluster and keeps its data. Does not start any node.
      *
      * @param size number of nodes, 1 to {@link #MAX_SIZE}
      * @param firstPort first port to try; each node gets two free ports
@@ -171,7 +171,7 @@ public final class ClusterProcesses extends ClusterFolder {
         return with(nodeId, members, monitoringPorts, profile());
     }
 
-    /** Encrypts all connections from the next start on, with certificates of a {@link TestAuthority}. No node may be running. */
+    /** Turns on TLS for the next start, with certificates from a {@link TestAuthority}. No node may be running. */
     public ClusterProcesses withTls() {
         ClusterTls.create(folder());
         return with(joiningId, members(), monitoringPorts, profile());
@@ -260,7 +260,7 @@ public final class ClusterProcesses extends ClusterFolder {
     @Override
     NodeProcess restart(final int nodeId, final Duration timeout) {
         final NodeProcess node = node(nodeId);
-        // Before the node is stopped, because it could not start again with invalid settings.
+        // Do this before the node is stopped, because it could not start again with invalid settings.
         rewriteSettings(node);
         stop(List.of(node));
         node.start(isJoining(node));
@@ -373,7 +373,7 @@ public final class ClusterProcesses extends ClusterFolder {
         settings.setProperty("members", membersText());
         settings.setProperty("first.members", firstMembers);
         settings.setProperty("data.dir", NodeConfig.settingOf(node.dataDirectory()));
-        // This only checks. The file gets no defaults, so an older release can start with it, too.
+        // This only checks. Defaults are not written to the file, so that an older release can also start with it.
         NodeConfig.fromProperties(settings);
         if (!node.isWitness()) {
             settings.putAll(ClusterEtcd.ofNode(

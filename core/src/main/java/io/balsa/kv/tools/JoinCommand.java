@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
                 + " interruption, run this command again.")
 final class JoinCommand implements Callable<Integer> {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
-    /** Settings that a file of another member may contain, and that are not valid for the new node. */
+    /** Settings that are ignored if they come from the file of another member, because they do not apply to the new node. */
     private static final List<String> OTHERS_KEYS = List.of("node.id", "members", "first.members", "data.dir");
 
     private final Supplier<Path> folder;
@@ -148,7 +148,10 @@ final class JoinCommand implements Callable<Integer> {
         return node.member();
     }
 
-    /** Checks as much as possible before the cluster is changed. Otherwise, it would keep a learner that never runs. */
+    /**
+     * Checks as much as possible before the cluster is changed. Otherwise, a mistake would leave the cluster with a learner that never
+     * runs.
+     */
     private JoinedNode create() {
         if (ClusterProcesses.find(folder.get()).isPresent()) {
             throw new ClusterException("this folder contains a cluster already: dir=" + folder.get()
@@ -223,7 +226,7 @@ final class JoinCommand implements Callable<Integer> {
         return settings;
     }
 
-    /** Keeps an empty text, so that the check of the settings names it. */
+    /** Leaves an empty value unchanged, so that the check of the settings reports it. */
     static String absolute(final String key, final String text) {
         return text.isBlank()
                 ? text
@@ -328,7 +331,7 @@ final class JoinCommand implements Callable<Integer> {
         }
     }
 
-    /** This command waits for the node at its advertised address, so that address must lead to the bound one. */
+    /** This command waits for the node at its advertised address, so that address must reach the address on which the node listens. */
     private static void requireReachable(final Member advertised, final Member bound) {
         try {
             FreePorts.checkReachable(bound.host(), bound.clientPort(), advertised.host(), advertised.clientPort());

@@ -53,7 +53,7 @@ public final class NodeProcess {
         # When the whole cluster starts, all nodes get the settings of the first node, except zone.
         # To keep comments, write the settings into profiles/NAME, and use: cluster start --profile NAME
         """;
-    /** Makes the node ignore Ctrl-C and the closing of the terminal, which end only the program that started the node. */
+    /** Makes the node ignore Ctrl-C and the closing of the terminal. Both should end only the program that started the node. */
     private static final String DETACHED = "trap '' HUP INT; exec \"$@\"";
 
     /** Held while a process is started and recorded. A process that is not recorded could not be stopped later. */
@@ -228,7 +228,9 @@ public final class NodeProcess {
         Files.writeString(nodeFolder.resolve(JVM_ARGUMENTS), advice + String.join("\n", jvmArguments) + "\n", UTF_8);
     }
 
-    /** Replaces zone and kind in new settings with those that this node has. The others come from a profile or from another node. */
+    /**
+     * Copies this node's {@code zone} and {@code witness} into new settings. The other settings come from a profile or from another node.
+     */
     void keepOwn(final Properties settings) {
         final Properties own = ownSettings();
         for (final NodeSetting setting : List.of(NodeSetting.ZONE, NodeSetting.WITNESS)) {
@@ -291,7 +293,7 @@ public final class NodeProcess {
     }
 
     /**
-     * Returns the class path for the node, which is that of this process. A single jar that contains everything is copied to the
+     * Returns the class path for the node, which is the class path of this process. A single jar that contains everything is copied to the
      * node's folder first. Otherwise a build could replace the jar while the node runs, and the node could load no more classes.
      *
      * <p>Colons separate the paths of a class path. So if the node's folder contains a colon, this returns only the name of the copy,

@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  * Decides which connections are accepted. The other node must be a member of the same cluster, and must have a higher id. It must support a
  * common protocol version, and must name this node as its target. If a member already has a connection, the newer one is accepted.
  *
- * <p>The newer connection replaces the older one, because the older one may be dead: the other node may have restarted without this node's
- * knowledge. An older connection must not replace a newer one. Otherwise a delayed Hello would break the connection that replaced it.
+ * <p>The newer connection replaces the older one, which may be dead: the other node may have restarted without this node noticing. An older
+ * connection must not replace a newer one. Otherwise a delayed Hello would break the connection that replaced it.
  *
- * <p>Any node of the cluster may send an Introduction, even if it is not known yet. It is ignored while that node has a connection. So a copy
- * of a running node cannot replace its address in this way.
+ * <p>Any node of the cluster may send an Introduction, even if it is not known yet. The Introduction is ignored while that node has a
+ * connection. So a copy of a running node cannot replace its address in this way.
  *
  * <p>Threading: the transport's thread.
  */

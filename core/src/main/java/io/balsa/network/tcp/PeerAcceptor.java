@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts connections from members. Only a fixed number of connections can be in their handshake at the same time. Further connections wait
- * in the operating system's backlog. Handshakes have a time limit, so there will be space again. While connections have to wait, the limit
- * is much shorter for the first message, which a member sends at once. Otherwise, a port scanner could keep a member in the backlog until
- * the member gives up.
+ * in the operating system's backlog. Handshakes have a time limit, so there will be space again. While connections have to wait, the first
+ * message has a much shorter time limit. A member sends that message at once. Otherwise, a port scanner could keep a member in the backlog
+ * until the member gives up.
  *
  * <p>A connection that has sent the first message of a TLS handshake has the whole time, because a distant member needs it. This applies to
  * at most half of the places. Otherwise, connections that stop after this message could keep all members out.

@@ -66,7 +66,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
      * @param whenReceived installs a received snapshot
      * @param whenDamaged requests a new snapshot that replaces the damaged newest one
      * @param whenAwaited receives the id of the leader from which this node starts to receive a snapshot
-     * @param whetherOtherLog returns whether the log of a member is not that of this leader
+     * @param whetherOtherLog returns whether a member has a different log than this leader
      */
     void connect(
             final SnapshotPublisher publisher,
@@ -111,8 +111,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Returns whether a member cannot read the newest snapshot, because its release knows no versions of commands. It would refuse each offer, and ask
-     * for the next one at once.
+     * Returns whether a member cannot read the newest snapshot, because its release does not support command versions. It would refuse each
+     * offer, and ask for the next one at once.
      */
     boolean isTooOld(final int peerId) {
         final SnapshotFile newest = store.latest();
@@ -254,8 +254,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Installs the newest snapshot of this node, even if the same one was rejected earlier. A rejection is reported to the leader, because
-     * the leader keeps its log for this node until the transfer has ended.
+     * Installs the newest snapshot of this node, even if it was rejected earlier. A rejection is reported to the leader, because the leader
+     * keeps its log for this node until the transfer has ended.
      */
     private boolean onTransferEnded(final boolean isReceived) {
         final SnapshotFile newest = store.latest();

@@ -22,7 +22,7 @@ import io.balsa.statemachine.StateMemory;
  * Decides when this node takes a snapshot. Also deletes old log entries, and installs received snapshots.
  *
  * <p>A snapshot is taken after a number of applied entries. Each member does this at different indexes. So members that share a machine or
- * a disk do not all write at the same time, and a quorum of the group never does.
+ * a disk do not all write at the same time, and a quorum never writes at the same time.
  *
  * <p>With large entries, a snapshot is taken earlier: when the log is longer than a limit or than the last snapshot (dissertation, 5.1.2).
  * At a start, a node reads both. So the log must stay short enough for a fast start, but the node should not write snapshots all the time. If
@@ -35,9 +35,9 @@ import io.balsa.statemachine.StateMemory;
  * <p>If the log has filled the disk, the node keeps no entries for followers, and takes a snapshot at once. If the log then still has no
  * room, the node keeps only the newest snapshot and the entries after it. No step waits for new entries, because there are none.
  *
- * <p>If the disk has no room for a snapshot, the node gives up the same entries, and the files that the log would reuse. Then it tries its own
- * snapshot once more. If a received snapshot did not fit, it takes one of its own, so that more entries can be deleted before the leader's
- * next offer.
+ * <p>If the disk has no room for a snapshot, the node deletes the same entries. It also deletes the files that the log would reuse. Then it
+ * tries its own snapshot once more. If a received snapshot did not fit, the node takes a snapshot of its own. It can then delete more
+ * entries before the leader's next offer.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -58,13 +58,13 @@ final class SnapshotKeeper {
     private static final int REPLACE_TICKS = 50;
 
     /**
-     * Number of ticks that the log gets to reuse the files of deleted entries. If it still has no room, the node gives up older snapshots.
+     * Number of ticks that the log gets to reuse the files of deleted entries. If it still has no room, the node deletes older snapshots.
      */
     private static final int REUSE_TICKS = 500;
     /** Number of ticks between two attempts to shorten a log that has filled the disk. Other programs may have freed some space. */
     private static final int SHORTEN_TICKS = 6_000;
 
-    /** Number of ticks that the log gets to delete its files for a snapshot. */
+    /** Number of ticks that the log gets to delete files, to make room for a snapshot. */
     private static final int CLEAR_TICKS = 50;
 
     /** Number of applied entries between two checks of the length of the log. */
@@ -87,7 +87,7 @@ final class SnapshotKeeper {
     private final int leastRoomBytes;
     private final boolean isWitness;
     private long nextIndex;
-    /** Index after which the log is counted for the next snapshot. */
+    /** Index from which the node measures the log to decide when the next snapshot is due. */
     private long plannedAfter;
     /** Length of the log after which this member takes a snapshot, in bytes. */
     private long dueBytes;
@@ -101,15 +101,18 @@ final class SnapshotKeeper {
     private long refusedIndex;
 
     private boolean isSupported = true;
-    /** Number of ticks since the log last continued one of the snapshots. */
+    /** Number of ticks for which there has been no snapshot that the log continues from. */
     private int ticksWithout;
     /** Number of ticks since the log has filled the disk. */
     private int fullTicks;
-    /** Number of ticks for which the log still makes room for a snapshot, 0 if it does not. */
+    /** Remaining ticks in which the log deletes files to make room for a snapshot; 0 if it is not doing so. */
     private int clearTicks;
     /** Whether a snapshot follows when the log has made room. */
     private boolean isSnapshotOwed;
-    /** Whether the next snapshot of this node is such a second attempt. If it fails, too, the node waits for the next regular one. */
+    /**
+     * Whether the next snapshot of this node is a second attempt, after the log has made room. If it fails, too, the node waits for the
+     * next regular one.
+     */
     private boolean isSecondAttempt;
 
     SnapshotKeeper(
@@ -159,8 +162,9 @@ final class SnapshotKeeper {
     }
 
     /**
-     * Requests a snapshot that cannot wait for new entries. This is the case if the log continues none of the node's snapshots, because they
-     * were damaged. The request is then repeated, because the disk may work later. The other case is a log that has filled the disk.
+     * Requests a snapshot that cannot wait for new entries. One case is that the log does not continue from any snapshot of this node,
+     * because the snapshots were damaged. The request is then repeated, because the disk may work later. The other case is a log that has
+     * filled the disk.
      */
     void tick() {
         ticksWithout = newestIndex() < log.baseIndex() ? ticksWithout + 1 : 0;
@@ -223,8 +227,8 @@ final class SnapshotKeeper {
             older.giveUp();
         }
         if (isNextAttempt || fullTicks == 1) {
-            // Not for each entry that still fits: the log gets shorter only by whole segments, and there is no next
-            // one.
+            // Do not take a snapshot for each entry that still fits. The log shrinks only by whole segments, and there
+            // is no next segment.
             want(0);
         }
     }
@@ -303,7 +307,7 @@ final class SnapshotKeeper {
             compact();
             endClearing();
             if (everyEntries > 0 && fullTicks >= REUSE_TICKS) {
-                // This snapshot was not complete when the node gave up the older ones.
+                // This snapshot was not complete when the node deleted the older ones.
                 older.giveUp();
             }
         }
@@ -338,7 +342,7 @@ final class SnapshotKeeper {
         return first;
     }
 
-    /** Installs a received snapshot, except if the log is already newer. */
+    /** Installs a received snapshot, unless the log is already newer. */
     Installation install(final SnapshotFile file) {
         final long index = file.head().index();
         final long term = file.head().term();

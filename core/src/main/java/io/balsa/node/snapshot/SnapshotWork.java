@@ -18,7 +18,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Connects all parts of a node that handle snapshots. One half runs in the consensus duty cycle. The other half blocks for the disk and
+ * Connects all parts of a node that handle snapshots. One half runs in the consensus duty cycle. The other half does blocking disk I/O, and
  * runs on a separate thread.
  *
  * <p>Threading: the package page shows both halves. The consensus duty cycle calls all methods, and the snapshot thread runs the {@link #agent}.

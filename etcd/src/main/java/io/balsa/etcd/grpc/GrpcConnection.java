@@ -41,7 +41,10 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private static final int MAX_STREAMS = 1 << 15;
     private static final int MAX_HEADER_BYTES = 8 << 10;
 
-    /** Longer headers end the connection. Shorter ones are decoded even if their call is rejected, because later ones may refer to them. */
+    /**
+     * Longer headers end the connection. Shorter headers are decoded even if their call is rejected, because later headers may refer to
+     * them.
+     */
     private static final int MAX_DECODED_HEADER_BYTES = 128 << 10;
 
     /** Bytes that are added to the size of each header field (RFC 9113, section 6.5.2). */

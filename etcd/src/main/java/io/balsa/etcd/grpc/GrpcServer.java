@@ -11,7 +11,7 @@ import java.util.function.Function;
  * Serves gRPC on connections.
  *
  * <p>The memory for messages is limited. If it is used up, long requests are rejected. An answer is then sent only if its client can
- * receive it at once. When half of it is used, {@link #sweep} ends the calls that hold memory while their clients make no progress.
+ * receive it at once. When half of the memory is used, {@link #sweep} ends the calls that hold memory while their clients make no progress.
  *
  * <p>Threading: any thread.
  */
@@ -66,7 +66,9 @@ public final class GrpcServer {
         }
     }
 
-    /** Closes all connections. Each client is told which of its calls have arrived, so that it can repeat the others on another node. */
+    /**
+     * Closes all connections. Each client is told which of its calls have arrived, so that it can repeat its other calls on another node.
+     */
     public void stop() {
         channels.forEach(channel -> channel.pipeline().fireUserEventTriggered(STOP));
         channels.newCloseFuture().awaitUninterruptibly(STOP_TIMEOUT_S, TimeUnit.SECONDS);

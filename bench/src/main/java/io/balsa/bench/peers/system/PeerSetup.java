@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * @param killsNodes whether nodes will be killed. The election timeout is then {@link #ELECTION_TIMEOUT_MS}; otherwise it is the system's default
  * @param folder empty folder for the data of all nodes
  * @param buffers empty folder in memory, for buffers that processes on one machine share; its contents may be lost
- * @param firstPort first of a block of free ports, with {@value #PORTS_PER_NODE} for each node
+ * @param firstPort first port in a block of free ports, with {@value #PORTS_PER_NODE} for each node
  */
 public record PeerSetup(
         int nodes, int clients, boolean durable, boolean killsNodes, Path folder, Path buffers, int firstPort) {
