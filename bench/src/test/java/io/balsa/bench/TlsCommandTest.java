@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -33,9 +34,13 @@ class TlsCommandTest {
     @Test
     @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     void shouldMeasureEachKindOfConnectionAndLeaveOnlyResults() throws IOException {
-        Files.writeString(
-                Files.createDirectories(folder.resolve("profiles/short")).resolve("bench.properties"),
-                "warmup.seconds = 0.5");
+        final Path profile = Files.createDirectories(folder.resolve("profiles/short"));
+        Files.writeString(profile.resolve("bench.properties"), "warmup.seconds = 0.5");
+        // Nine nodes start, and they end before large segments or optimized code pay off.
+        Files.writeString(profile.resolve("node.properties"), "segment.bytes = 4m");
+        Files.write(
+                profile.resolve("jvm.args"),
+                List.of("-XX:+UseSerialGC", "-Xmx256m", "-XX:MaxDirectMemorySize=4g", "-XX:TieredStopAtLevel=1"));
 
         assertThat(tls("--rounds=1", "--seconds=0.2", "--outstanding=4", "--profile=short"))
                 .as(said.toString())
