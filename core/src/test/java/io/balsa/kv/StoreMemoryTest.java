@@ -57,7 +57,7 @@ class StoreMemoryTest {
         }
     }
 
-    /** All nodes write a snapshot at the same time. If each used more memory than it has, the system would end all of them. */
+    /** All nodes may write a snapshot at the same time. If each used more memory than it has, the system would end all of them. */
     @Test
     void shouldRejectWritesWhileASnapshotNeedsTheRestOfTheMemory() {
         try (BPlusTree tree = new BPlusTree()) {
