@@ -41,6 +41,11 @@ public final class FrameChecksum {
         return new FrameChecksum(COLD_PIECE_LENGTH);
     }
 
+    /** Allocates now what the first call of {@link #compute} with this buffer would allocate. */
+    public void prepare(final DirectBuffer buffer) {
+        compute(buffer, 0, 0);
+    }
+
     /**
      * Returns the CRC32C of {@code length} bytes from {@code offset}.
      *

@@ -203,6 +203,8 @@ final class SegmentCursor implements LogCursor {
         }
         segment = found;
         buffer = found.buffer();
+        // Only the start of a segment may allocate, even if the first entries are read from the append buffer.
+        checksum.prepare(buffer);
         if (found.lastIndex() == LogSegment.OPEN) {
             // The search for the entry reads the mapping, so write the waiting frames first.
             log.flush();
