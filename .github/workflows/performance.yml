@@ -89,9 +89,12 @@ jobs:
           cache: maven
       - run: .github/history load
       # Only a comparison in turns lets the history name the commit that changed a figure.
-      - name: Compare with the previous state of main
+      # A push that waits for its turn is cancelled by the next one. So the last measured commit may be older than the last push.
+      - name: Compare with the last measured state of main
         if: ${{ !github.event.forced && !github.event.created }}
-        run: scripts/bench ab ${{ github.event.before }} || [ $? -eq 2 ]
+        run: |
+          last=$(.github/history last)
+          scripts/bench ab "${last:-${{ github.event.before }}}" || [ $? -eq 2 ]
       - name: Measure
         if: ${{ !cancelled() }}
         run: scripts/bench
