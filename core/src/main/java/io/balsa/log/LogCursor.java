@@ -7,14 +7,14 @@ import org.agrona.DirectBuffer;
  * Reads entries in order, without copying them.
  *
  * <p>Threading: one owner. It may be a different thread than the appender if it reads only committed entries. Ownership: {@link #buffer()}
- * is borrowed until the next call on the cursor.
+ * is borrowed until the next call on the cursor. With {@link SegmentedLog#newAppenderCursor}, the next append also ends this time.
  */
 public interface LogCursor {
     /** Moves the cursor so that {@link #next} reads the entry with {@code index}. */
     void seek(long index);
 
     /**
-     * Moves to the next entry and verifies its checksum.
+     * Moves to the next entry. If the entry is read from a file, verifies its checksum.
      *
      * @param lastIndex the highest index that may be read: the caller's commit index
      * @return false if the next entry is after {@code lastIndex}

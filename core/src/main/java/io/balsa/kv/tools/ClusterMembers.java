@@ -130,11 +130,11 @@ final class ClusterMembers {
      * until then.
      */
     void checkRoomForWitness() {
-        // Only the answer to a change names the voters. A transfer to the current leader changes nothing.
+        // Only the answer to a change names the voters. A voter that is added as a learner stays a voter.
         survey().reports().stream()
                 .filter(report -> report.role() == NodeRole.LEADER)
                 .max(Comparator.comparingLong(StatusReport::term))
-                .map(leader -> ClusterChange.send(administrator(), ClusterOperation.LEAD, leader.nodeId()))
+                .map(leader -> ClusterChange.send(administrator(), ClusterOperation.ADD_LEARNER, leader.nodeId()))
                 .ifPresent(ClusterMembers::checkRoomForWitness);
     }
 

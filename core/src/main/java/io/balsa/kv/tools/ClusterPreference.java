@@ -1,5 +1,6 @@
 package io.balsa.kv.tools;
 
+import io.balsa.client.StatusReport;
 import io.balsa.node.NodeSetting;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -43,6 +44,19 @@ record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out
                 nodeId == NO_NODE
                         ? "no node is preferred"
                         : "node " + nodeId + " is preferred: it leads some seconds after it has caught up");
+        if (!running.isEmpty()) {
+            reportOtherMembers(cluster, members.survey(), nodeId);
+        }
+    }
+
+    /** Only the leader acts on the setting. So a member without it would keep the leadership. */
+    private void reportOtherMembers(final ClusterProcesses cluster, final ClusterSurvey survey, final int preferredId) {
+        for (final StatusReport report : survey.reports()) {
+            if (cluster.nodes().stream().noneMatch(node -> node.member().nodeId() == report.nodeId())) {
+                out.println("node " + report.nodeId() + " is not in this folder and was not changed; set "
+                        + NodeSetting.LEADER_PREFERRED.key() + "=" + preferredId + " there, and restart it");
+            }
+        }
     }
 
     /** Without a preferred node, the setting is removed, because the first release does not know it. */

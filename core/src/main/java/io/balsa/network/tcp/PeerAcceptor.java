@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * until the member gives up.
  *
  * <p>A connection that has sent the first message of a TLS handshake has the whole time, because a distant member needs it. This applies to
- * at most half of the places. Otherwise, connections that stop after this message could keep all members out.
+ * at most half of the places. Otherwise, connections that stop after this message could keep all members out. A steady stream of such
+ * connections still delays a distant member, until it gets one of those places.
  *
  * <p>Threading: the transport's thread.
  */

@@ -223,6 +223,7 @@ class LocalClusterTest {
             assertThat(printed("lead 2")).contains("node 2 leads");
             assertThat(cluster("lead 9")).isEqualTo(2);
             assertThat(errors.toString()).contains("no such node: node=9; use one of 1,2");
+            assertThat(printed("prefer 0")).contains("node 1 restarted", "node 2 is not in this folder");
             assertThat(printed("add")).as("the first folder has no node 2").contains("node 3 votes: voters=(1 2 3)");
             assertThat(printed("remove 1" + there)).contains("voters=(2 3)").doesNotContain("stopped");
             assertThat(printed("remove 1" + there)).as("repeated").contains("voters=(2 3)");
