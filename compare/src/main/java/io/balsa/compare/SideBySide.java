@@ -99,7 +99,7 @@ public final class SideBySide {
 
     private Begun begin(final ComparisonDirectory directory, final String what, final double seconds) {
         System.out.print(PlanText.of(plan));
-        System.out.printf(Locale.ROOT, "%s; takes up to %.0f s; results in %s%n", what, seconds, directory.path());
+        System.out.printf(Locale.ROOT, "%s; takes about %.0f s; results in %s%n", what, seconds, directory.path());
         return new Begun(
                 directory,
                 new Comparison(directory, suite, Instant.now(), noise, plan),

@@ -58,7 +58,7 @@ class BenchmarkProfilerTest {
         assertThatThrownBy(() -> profile("QuorumBenchmark.none"))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("benchmark=QuorumBenchmark.none")
-                .hasMessageContaining("this build does not have the benchmark")
+                .hasMessageContaining("cause=this build does not have the benchmark")
                 .hasMessageNotContaining("\n");
     }
 

@@ -14,6 +14,7 @@ import java.util.jar.JarOutputStream;
  */
 public final class ForkHelpers {
     private static final List<Class<?>> CLASSES = List.of(
+            AllocationProfiler.class,
             ArmListing.class,
             BenchmarkLister.class,
             ForkMain.class,

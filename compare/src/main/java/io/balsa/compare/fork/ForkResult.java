@@ -2,7 +2,6 @@ package io.balsa.compare.fork;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.balsa.compare.fork.ForkRecord.Iteration;
 import io.balsa.compare.platform.ForeignText;
 import java.io.IOException;
@@ -51,17 +50,10 @@ record ForkResult(
         final Histogram histogram = histogramOf(primary);
         return new ForkResult(
                 warmupOf(log),
-                iterationsOf(primary, withoutDots(run.path("secondaryMetrics"))),
+                iterationsOf(primary, run.path("secondaryMetrics")),
                 histogram == null ? Map.of() : percentilesOf(histogram),
                 histogram == null ? null : encode(histogram),
                 null);
-    }
-
-    /** Returns the metrics with the names that current versions of JMH use. Older versions write a dot before them: {@code ·gc.count}. */
-    private static JsonNode withoutDots(final JsonNode metrics) {
-        final ObjectNode plain = MAPPER.createObjectNode();
-        metrics.properties().forEach(each -> plain.set(each.getKey().replaceFirst("^\\W", ""), each.getValue()));
-        return plain;
     }
 
     private static List<Double> warmupOf(final Path log) throws IOException {
@@ -77,14 +69,13 @@ record ForkResult(
 
     private static List<Iteration> iterationsOf(final JsonNode primary, final JsonNode secondary) {
         final double[] times = timesOf(primary);
-        final double[] allocated = allocatedOf(secondary, times.length);
         final List<Iteration> iterations = new ArrayList<>();
         for (int i = 0; i < times.length; i++) {
             iterations.add(new Iteration(
                     times[i],
                     value(secondary, PressureProfiler.CPU, i),
-                    allocated[i],
-                    (int) value(secondary, "gc.count", i),
+                    value(secondary, AllocationProfiler.ALLOCATED, i),
+                    (int) value(secondary, AllocationProfiler.COLLECTIONS, i),
                     told(secondary, PressureProfiler.CPU_PRESSURE, i),
                     told(secondary, PressureProfiler.IO_PRESSURE, i),
                     value(secondary, PressureProfiler.STEAL, i),
@@ -92,21 +83,6 @@ record ForkResult(
                     told(secondary, PressureProfiler.QUEUED, i)));
         }
         return iterations;
-    }
-
-    /**
-     * Returns the allocated bytes per operation. JMH reports them only for iterations that allocated something, but reports the allocation
-     * rate for all.
-     */
-    private static double[] allocatedOf(final JsonNode secondary, final int iterations) {
-        final double[] allocated = new double[iterations];
-        int told = 0;
-        for (int i = 0; i < iterations; i++) {
-            if (value(secondary, "gc.alloc.rate", i) > 0) {
-                allocated[i] = value(secondary, "gc.alloc.rate.norm", told++);
-            }
-        }
-        return allocated;
     }
 
     private static double value(final JsonNode secondary, final String name, final int iteration) {

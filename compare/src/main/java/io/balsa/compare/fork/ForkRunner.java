@@ -33,7 +33,8 @@ public final class ForkRunner {
     private static final double MS_PER_SECOND = 1e3;
     private static final double NS_PER_SECOND = 1e9;
 
-    private static final List<String> SCORED = List.of(PressureProfiler.class.getName(), "gc");
+    private static final List<String> SCORED =
+            List.of(PressureProfiler.class.getName(), AllocationProfiler.class.getName());
 
     private final ForkCommand command;
     private final Path scratch;

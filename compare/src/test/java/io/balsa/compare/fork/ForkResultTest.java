@@ -36,9 +36,8 @@ class ForkResultTest {
               "secondaryMetrics": {
                 "cpu": {"rawData": [[50.0, 51.0]]},
                 "cpuPressure": {"rawData": [[0.25, 0.5]]},
-                "gc.alloc.rate": {"rawData": [[0.02, 290.0]]},
-                "gc.alloc.rate.norm": {"rawData": [[0.001, 16.0]]},
-                "gc.count": {"rawData": [[0.0, 3.0]]}}}]
+                "allocated": {"rawData": [[0.001, 16.0]]},
+                "collections": {"rawData": [[0.0, 3.0]]}}}]
             """, LOG);
 
         assertThat(result.failure()).isNull();
@@ -48,33 +47,6 @@ class ForkResultTest {
                         new ForkRecord.Iteration(52.5, 50, 0.001, 0, 0.25, null, 0, null),
                         new ForkRecord.Iteration(53.5, 51, 16, 3, 0.5, null, 0, null));
         assertThat(result.histogram()).isNull();
-    }
-
-    @Test
-    void shouldAssignAllocationToTheRightIterationWhenAnotherHasNone() throws IOException {
-        final ForkResult result = read("""
-            [{"primaryMetric": {"rawData": [[1.0, 2.0, 3.0]]},
-              "secondaryMetrics": {
-                "gc.alloc.rate": {"rawData": [[0.0, 290.0, 0.0]]},
-                "gc.alloc.rate.norm": {"rawData": [[16.0]]}}}]
-            """, "");
-
-        assertThat(result.iterations())
-                .extracting(ForkRecord.Iteration::allocatedBytes)
-                .containsExactly(0.0, 16.0, 0.0);
-    }
-
-    @Test
-    void shouldReadAllocationWhenTheProjectHasAnOlderJmh() throws IOException {
-        final ForkResult result = read("""
-            [{"primaryMetric": {"rawData": [[1.0]]},
-              "secondaryMetrics": {
-                "·gc.alloc.rate": {"rawData": [[290.0]]},
-                "·gc.alloc.rate.norm": {"rawData": [[16.0]]},
-                "·gc.count": {"rawData": [[3.0]]}}}]
-            """, "");
-
-        assertThat(result.iterations()).containsExactly(new ForkRecord.Iteration(1, 0, 16, 3, null, null, 0, null));
     }
 
     @Test

@@ -43,6 +43,20 @@ class ForkRunnerTest {
     }
 
     @Test
+    void shouldCountAllocatedBytesAndCollections() throws Exception {
+        final ForkPlan plan = ForkPlan.parse("TurnsBenchmark.allocate", WARMUP, MEASURED, 100);
+
+        final List<ForkRecord> records =
+                new ForkRunner(CLASSES, directory).run(new Contest(plan, List.of(arm("A", "-Xmn1m"))), 0, 0);
+
+        // An array has a header, and the benchmark allocates a little in each iteration to write its notes.
+        assertThat(records.get(0).iterations())
+                .hasSize(MEASURED)
+                .allMatch(iteration -> iteration.allocatedBytes() > 1024)
+                .anyMatch(iteration -> iteration.allocatedBytes() < 1536 && iteration.collections() > 0);
+    }
+
+    @Test
     void shouldPassAParameterWhenItContainsAComma() throws Exception {
         final ForkPlan plan =
                 new ForkEffort(WARMUP, MEASURED, 20).plan("TurnsBenchmark.echo", Map.of("text", "a,b=c"), Mode.AVERAGE);

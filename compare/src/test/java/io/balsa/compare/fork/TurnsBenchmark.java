@@ -84,6 +84,12 @@ public class TurnsBenchmark {
         return ++value;
     }
 
+    /** Allocates an array of 1,024 bytes. */
+    @Benchmark
+    public byte[] allocate() {
+        return new byte[1024];
+    }
+
     private static void hang() {
         while (true) {
             LockSupport.park();

@@ -1,0 +1,82 @@
+package io.balsa.compare.fork;
+
+import com.sun.management.ThreadMXBean;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.profile.InternalProfiler;
+import org.openjdk.jmh.results.AggregationPolicy;
+import org.openjdk.jmh.results.IterationResult;
+import org.openjdk.jmh.results.Result;
+import org.openjdk.jmh.results.ScalarResult;
+
+/**
+ * Measures for each iteration how much memory it allocated, and how often the garbage collector ran.
+ *
+ * <p>JMH has such a profiler too. But in older versions of JMH, it sleeps for half a second after each iteration. A comparison has many short
+ * iterations, and would take six times as long.
+ *
+ * <p>Threading: runs on JMH's own thread, between iterations. That thread is not counted, and neither is a thread that ends
+ * during the iteration.
+ */
+public final class AllocationProfiler implements InternalProfiler {
+    /** Name of the result: allocated bytes per operation. */
+    public static final String ALLOCATED = "allocated";
+    /** Name of the result: number of garbage collections. */
+    public static final String COLLECTIONS = "collections";
+
+    private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+
+    private Map<Long, Long> startBytes = Map.of();
+    private long startCollections;
+
+    @Override
+    public String getDescription() {
+        return "measures allocated bytes and garbage collections of each iteration";
+    }
+
+    @Override
+    public void beforeIteration(final BenchmarkParams benchmark, final IterationParams iteration) {
+        startCollections = collections();
+        startBytes = allocatedByThread();
+    }
+
+    @Override
+    public Collection<? extends Result<?>> afterIteration(
+            final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
+        double bytes = 0;
+        for (final Map.Entry<Long, Long> thread : allocatedByThread().entrySet()) {
+            bytes += Math.max(0, thread.getValue() - startBytes.getOrDefault(thread.getKey(), 0L));
+        }
+        final long operations = Math.max(1, result.getMetadata().getAllOps());
+        return List.of(
+                new ScalarResult(ALLOCATED, bytes / operations, "B/op", AggregationPolicy.AVG),
+                new ScalarResult(COLLECTIONS, (double) (collections() - startCollections), "", AggregationPolicy.SUM));
+    }
+
+    /** Returns the bytes that each other thread has allocated so far, by its id. */
+    @SuppressWarnings("deprecation") // Java 17 has no Thread.threadId.
+    private static Map<Long, Long> allocatedByThread() {
+        final long[] ids = THREADS.getAllThreadIds();
+        final long[] bytes = THREADS.getThreadAllocatedBytes(ids);
+        final Map<Long, Long> allocated = new HashMap<>();
+        for (int i = 0; i < ids.length; i++) {
+            allocated.put(ids[i], bytes[i]);
+        }
+        allocated.remove(Thread.currentThread().getId());
+        return allocated;
+    }
+
+    private static long collections() {
+        long count = 0;
+        for (final GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+            count += collector.getCollectionCount();
+        }
+        return count;
+    }
+}
