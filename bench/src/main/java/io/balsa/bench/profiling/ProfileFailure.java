@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 final class ProfileFailure {
     private static final Path PARANOID = Path.of("/proc/sys/kernel/perf_event_paranoid");
     private static final Pattern PERF_EVENTS = Pattern.compile("Perf events unavailable");
-    private static final Pattern CAUSE =
-            Pattern.compile("(Caused by: )?([\\w$]+\\.)+[\\w$]*(Exception|Error)(: .*)?|this build does not have the benchmark.*");
+    private static final Pattern CAUSE = Pattern.compile(
+            "(Caused by: )?([\\w$]+\\.)+[\\w$]*(Exception|Error)(: .*)?|this build does not have the benchmark.*");
 
     private ProfileFailure() {}
 
