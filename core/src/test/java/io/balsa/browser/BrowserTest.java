@@ -38,7 +38,9 @@ class BrowserTest {
     }
 
     @Test
-    void shouldNameAMissingPage() {
+    void shouldNameAMissingPage() throws IOException {
+        // Skips the test if there is no browser. Inside the assertion, that would count as the expected exception.
+        open("").close();
         final Path none = scratch.resolve("none.html");
 
         assertThatThrownBy(() -> Browser.open(none, scratch))

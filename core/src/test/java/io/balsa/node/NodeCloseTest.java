@@ -112,9 +112,13 @@ class NodeCloseTest {
                     @Override
                     public void apply(final CommittedCommand command, final ResponseWriter response) {
                         closer.start();
-                        Spin.until(() -> closer.getState() == Thread.State.WAITING
-                                || closer.getState() == Thread.State.TERMINATED);
-                        whileApplying.set(closer.getState());
+                        // The interrupt ends the first wait at once. The next one lasts.
+                        Spin.until(() -> {
+                            final boolean isInterrupted = closer.isInterrupted();
+                            whileApplying.set(closer.getState());
+                            return whileApplying.get() == Thread.State.TERMINATED
+                                    || (whileApplying.get() == Thread.State.WAITING && !isInterrupted);
+                        });
                         numbers.apply(command, response);
                     }
 
