@@ -292,7 +292,7 @@ public final class ApplyAgent implements Agent {
         return clock.timeMs();
     }
 
-    /** Returns the time at which the next timer expires, or {@link Timers#NOT_SCHEDULED}. */
+    /** Returns a time before which no timer expires, or {@link Timers#NOT_SCHEDULED} if there is no timer. */
     public long nextTimerMs() {
         return clock.nextExpiryMs();
     }

@@ -33,33 +33,37 @@ final class ClockImage {
     private static final int TIMERS_PER_WRITE = 4096;
 
     private final long timeMs;
-    private final TimerQueue.View timers;
+    /** The id and the expiry of each timer. */
+    private final long[] timers;
+
+    private final int timerCount;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[TIMERS_PER_WRITE * TIMER_LENGTH]);
     private int written = -1;
 
-    ClockImage(final long timeMs, final TimerQueue.View timers) {
+    ClockImage(final long timeMs, final TimerQueue queue) {
         this.timeMs = timeMs;
-        this.timers = timers;
+        timers = queue.toArray();
+        timerCount = queue.size();
     }
 
     /** Writes the next part. Returns whether more parts follow. */
     boolean write(final SnapshotSink sink) throws IOException {
         if (written < 0) {
             buffer.putInt(0, MARK, ORDER);
-            buffer.putInt(4, timers.size(), ORDER);
+            buffer.putInt(4, timerCount, ORDER);
             buffer.putLong(8, timeMs, ORDER);
             sink.write(buffer, 0, HEADER_LENGTH);
             written = 0;
         } else {
-            final int count = Math.min(TIMERS_PER_WRITE, timers.size() - written);
+            final int count = Math.min(TIMERS_PER_WRITE, timerCount - written);
             for (int i = 0; i < count; i++) {
-                buffer.putLong(i * TIMER_LENGTH, timers.idAt(written + i), ORDER);
-                buffer.putLong(i * TIMER_LENGTH + 8, timers.expiryAt(written + i), ORDER);
+                buffer.putLong(i * TIMER_LENGTH, timers[2 * (written + i)], ORDER);
+                buffer.putLong(i * TIMER_LENGTH + 8, timers[2 * (written + i) + 1], ORDER);
             }
             sink.write(buffer, 0, count * TIMER_LENGTH);
             written += count;
         }
-        return written < timers.size();
+        return written < timerCount;
     }
 
     /** Returns whether a snapshot with this header starts with a clock. */

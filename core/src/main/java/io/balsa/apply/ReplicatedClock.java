@@ -3,7 +3,6 @@ package io.balsa.apply;
 import io.balsa.codec.sbe.entry.MessageHeaderDecoder;
 import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.log.LogCursor;
-import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.TimedStateMachine;
 import io.balsa.statemachine.Timers;
@@ -46,20 +45,17 @@ final class ReplicatedClock implements Timers {
                 timeMs,
                 entry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), header)
                         .timeMs());
-        if (timers.firstExpiry() > timeMs) {
+        if (!timers.tryExpire(timeMs)) {
             return true;
         }
-        final long id = timers.firstId();
-        final long expiryMs = timers.firstExpiry();
-        timers.remove(id);
-        calls.expire(timed, id, expiryMs);
+        calls.expire(timed, timers.expiredId(), timers.expiredAt());
         return false;
     }
 
     /** Returns a copy for a snapshot, or null if the clock was never set and there are no timers. */
     @Nullable
     ClockImage image() {
-        return timeMs == 0 && timers.size() == 0 ? null : new ClockImage(timeMs, timers.view());
+        return timeMs == 0 && timers.size() == 0 ? null : new ClockImage(timeMs, timers);
     }
 
     /**
@@ -79,19 +75,14 @@ final class ReplicatedClock implements Timers {
         timers.put(timerId, expiryMs);
     }
 
-    /** Returns the time at which the next timer expires, or {@link #NOT_SCHEDULED}. */
+    /** Returns a time before which no timer expires, see {@link TimerQueue#nextExpiry}. */
     long nextExpiryMs() {
-        return timers.firstExpiry();
+        return timers.nextExpiry();
     }
 
     /** Returns a hash of time and timers, 0 if the clock was never set. */
     long stateHash() {
-        long sum = timeMs;
-        for (int place = 0; place < timers.size(); place++) {
-            // Use a sum, because the order in the heap can differ between replicas.
-            sum += StateHash.mix(timers.idAt(place), timers.expiryAt(place));
-        }
-        return sum;
+        return timeMs + timers.hash();
     }
 
     @Override

@@ -1,200 +1,231 @@
 package io.balsa.apply;
 
 import io.balsa.statemachine.Timers;
-import java.util.Arrays;
-import org.agrona.collections.Long2LongHashMap;
 
 /**
- * Timers in the order of their expiry: a heap with four children per node, and a map from each id to its place.
+ * Timers in the order of expiry and id: a hierarchical timing wheel (Varghese and Lauck, 1987), and a map from each id to its place.
+ * Starting, moving and removing a timer take constant time. No operation allocates, except when the queue grows.
  *
- * <p>Moving or removing a timer leaves no old entry in the heap. So a lease that is renewed often needs no more memory. No operation
- * allocates, except when the queue grows.
+ * <pre>
+ *   level   a bucket covers   the level covers the current and the next
+ *   0       1 ms              256 ms
+ *   1       256 ms            65 s
+ *   2       65 s              4.7 h      and so on, up to level 7
+ * </pre>
+ *
+ * <p>A timer is in the lowest level that covers its expiry. As its time comes closer, it moves to lower levels: it cascades. A level also
+ * covers the next bucket of the level above. So that bucket can cascade bit by bit before its time begins, and does not stall the thread.
  *
  * <p>Threading: one owner.
  */
 final class TimerQueue {
-    private static final int CHILDREN = 4;
-    private static final int INITIAL_CAPACITY = 64;
-    private static final long NONE = -1;
+    private static final int NONE = TimerBuckets.NONE;
+    private static final int LEVEL_BITS = 8;
+    private static final int LEVELS = Long.SIZE / LEVEL_BITS;
+    private static final int BUCKETS_PER_LEVEL = 2 << LEVEL_BITS;
+    /** Number of ids that the index prefetches together. */
+    private static final int BATCH = 64;
 
-    /** For each place in the heap, the expiry and the slot of the timer. The first place has the earliest expiry. */
-    private long[] expiries = new long[INITIAL_CAPACITY];
+    private final TimerBuckets buckets = new TimerBuckets(LEVELS * BUCKETS_PER_LEVEL);
+    private final TimerIndex index = new TimerIndex(buckets);
+    /** Timers that are in their buckets, but not in the index yet. If such a timer was moved, its old place is still occupied. */
+    private final long[] newIds = new long[BATCH];
 
-    private int[] slots = new int[INITIAL_CAPACITY];
-    /** For each slot, the id of the timer and its place in the heap. A free slot holds the number of the next free slot instead. */
-    private long[] ids = new long[INITIAL_CAPACITY];
+    private final int[] newPlaces = new int[BATCH];
+    private int newCount;
+    private final int[] cascading = new int[BATCH];
+    /** The ids of the bucket for {@link #now}. Some of these timers may have been moved or removed since. */
+    private final DueTimers due = new DueTimers(index, BATCH);
+    /** No timer has an earlier expiry. */
+    private long now;
+    /** Time of the last early cascade. */
+    private long cascadedAt;
 
-    private int[] places = new int[INITIAL_CAPACITY];
-    private final Long2LongHashMap slotOfId = new Long2LongHashMap(NONE);
-    private int size;
-    private int usedSlots;
-    private int freeSlot = (int) NONE;
+    private long nextExpiry = Timers.NOT_SCHEDULED;
+    private long expiredId;
 
     int size() {
-        return size;
+        indexNewTimers();
+        return index.size();
     }
 
-    /** Returns the earliest expiry, or {@link Timers#NOT_SCHEDULED}. */
-    long firstExpiry() {
-        return size == 0 ? Timers.NOT_SCHEDULED : expiries[0];
-    }
-
-    /** Returns the id of the timer that expires first. There must be one. */
-    long firstId() {
-        return ids[slots[0]];
-    }
-
-    /** Returns the expiry of the timer at a place in the heap, from 0 to {@link #size}. */
-    long expiryAt(final int place) {
-        return expiries[place];
-    }
-
-    /** Returns the id of the timer at a place in the heap. */
-    long idAt(final int place) {
-        return ids[slots[place]];
+    /**
+     * Returns a time before which no timer expires, or {@link Timers#NOT_SCHEDULED} if there is no timer. It is the earliest expiry, unless
+     * a timer was moved or removed. After {@link #tryExpire} has returned false, it is later than the time of that call.
+     */
+    long nextExpiry() {
+        return nextExpiry;
     }
 
     long expiryOf(final long id) {
-        final long slot = slotOfId.get(id);
-        return slot == NONE ? Timers.NOT_SCHEDULED : expiries[places[(int) slot]];
+        indexNewTimers();
+        final int place = index.get(id);
+        return place == NONE ? Timers.NOT_SCHEDULED : buckets.expiryAt(place);
     }
 
-    /** Adds a timer, or moves the one with this id. */
+    /**
+     * Adds a timer, or moves the one with this id.
+     *
+     * @param expiry positive, and later than each time that was passed to {@link #tryExpire}
+     */
     void put(final long id, final long expiry) {
-        final long known = slotOfId.get(id);
-        if (known == NONE) {
-            final int slot = newSlot(id);
-            slotOfId.put(id, slot);
-            up(size++, slot, expiry);
-        } else {
-            settle(places[(int) known], (int) known, expiry);
+        newIds[newCount] = id;
+        newPlaces[newCount] = buckets.add(bucketOf(expiry), id, expiry);
+        nextExpiry = Math.min(nextExpiry, expiry);
+        if (++newCount == BATCH) {
+            indexNewTimers();
         }
     }
 
     /** Removes a timer. Returns false if there is none with this id. */
     boolean remove(final long id) {
-        final int slot = (int) slotOfId.remove(id);
-        if (slot == NONE) {
+        indexNewTimers();
+        final int place = index.remove(id);
+        if (place == NONE) {
             return false;
         }
-        final int place = places[slot];
-        places[slot] = freeSlot;
-        freeSlot = slot;
-        size--;
-        if (place < size) {
-            settle(place, slots[size], expiries[size]);
+        buckets.remove(place);
+        if (index.size() == 0) {
+            nextExpiry = Timers.NOT_SCHEDULED;
         }
         return true;
     }
 
+    /**
+     * Removes the first timer if it has expired. {@link #expiredId} and {@link #expiredAt} then describe it.
+     *
+     * @param time never earlier than in the last call
+     * @return false if no timer has expired at this time
+     */
+    boolean tryExpire(final long time) {
+        indexNewTimers();
+        while (!tryTakeDue()) {
+            final int bucket = firstBucket();
+            nextExpiry = bucket == NONE ? Timers.NOT_SCHEDULED : buckets.earliest(bucket);
+            if (bucket == NONE || nextExpiry > time) {
+                now = time;
+                cascadeEarly();
+                return false;
+            }
+            now = nextExpiry;
+            if (bucket < BUCKETS_PER_LEVEL) {
+                due.fill(buckets, bucket);
+            } else {
+                cascade(bucket, buckets.count(bucket));
+            }
+        }
+        return true;
+    }
+
+    long expiredId() {
+        return expiredId;
+    }
+
+    long expiredAt() {
+        return now;
+    }
+
+    /** Removes all timers, and forgets the time. */
     void clear() {
-        slotOfId.clear();
-        size = 0;
-        usedSlots = 0;
-        freeSlot = (int) NONE;
+        index.clear();
+        newCount = 0;
+        nextExpiry = Timers.NOT_SCHEDULED;
+        buckets.clear();
+        due.clear();
+        now = 0;
+        cascadedAt = 0;
     }
 
-    /** Returns a copy that another thread may read. It cannot be changed. */
-    View view() {
-        return new View(Arrays.copyOf(expiries, size), Arrays.copyOf(slots, size), Arrays.copyOf(ids, usedSlots));
+    /** Returns the id and the expiry of each timer. The order of the timers can differ between replicas. */
+    long[] toArray() {
+        return buckets.toArray(size());
     }
 
-    private int newSlot(final long id) {
-        final int slot;
-        if (freeSlot == NONE) {
-            if (usedSlots == ids.length) {
-                grow(Math.max(INITIAL_CAPACITY, usedSlots + (usedSlots >> 1)));
+    /** Returns a hash that depends only on the ids and their expiries. */
+    long hash() {
+        indexNewTimers();
+        return buckets.hash();
+    }
+
+    private void indexNewTimers() {
+        if (newCount > 1) {
+            index.prefetch(newIds, 0, newCount);
+        }
+        for (int i = 0; i < newCount; i++) {
+            final int oldPlace = index.put(newIds[i], newPlaces[i]);
+            if (oldPlace != NONE) {
+                buckets.remove(oldPlace);
             }
-            slot = usedSlots++;
-        } else {
-            slot = freeSlot;
-            freeSlot = places[slot];
         }
-        ids[slot] = id;
-        return slot;
+        newCount = 0;
     }
 
-    private void grow(final int capacity) {
-        expiries = Arrays.copyOf(expiries, capacity);
-        slots = Arrays.copyOf(slots, capacity);
-        ids = Arrays.copyOf(ids, capacity);
-        places = Arrays.copyOf(places, capacity);
-    }
-
-    /** Moves a timer to its correct place in the heap, starting at a free place. */
-    private void settle(final int place, final int slot, final long expiry) {
-        if (place > 0 && isBefore(slot, expiry, (place - 1) / CHILDREN)) {
-            up(place, slot, expiry);
-        } else {
-            down(place, slot, expiry);
-        }
-    }
-
-    private void up(final int from, final int slot, final long expiry) {
-        int place = from;
-        while (place > 0) {
-            final int parent = (place - 1) / CHILDREN;
-            if (!isBefore(slot, expiry, parent)) {
-                break;
+    private boolean tryTakeDue() {
+        while (due.hasNext()) {
+            expiredId = due.next();
+            if (expiryOf(expiredId) == now) {
+                return remove(expiredId);
             }
-            set(place, slots[parent], expiries[parent]);
-            place = parent;
         }
-        set(place, slot, expiry);
+        return false;
     }
 
-    private void down(final int from, final int slot, final long expiry) {
-        int place = from;
-        while (true) {
-            final int firstChild = place * CHILDREN + 1;
-            if (firstChild >= size) {
-                break;
+    /** Returns the bucket with the earliest expiry. Of two with the same, the one in the higher level must cascade first. */
+    private int firstBucket() {
+        int first = NONE;
+        for (int level = 0; level < LEVELS; level++) {
+            final int start = level * BUCKETS_PER_LEVEL;
+            final int current = bucketAt(level, tick(level, now));
+            int bucket = buckets.firstOccupied(current, start + BUCKETS_PER_LEVEL);
+            if (bucket == NONE) {
+                bucket = buckets.firstOccupied(start, current);
             }
-            int earliest = firstChild;
-            for (int child = firstChild + 1; child < Math.min(size, firstChild + CHILDREN); child++) {
-                earliest = isBefore(slots[child], expiries[child], earliest) ? child : earliest;
+            if (bucket != NONE && (first == NONE || buckets.earliest(bucket) <= buckets.earliest(first))) {
+                first = bucket;
             }
-            if (isBefore(slot, expiry, earliest)) {
-                break;
+        }
+        return first;
+    }
+
+    /** Cascades a share of the next bucket of each level, so that the bucket is empty when its time begins. */
+    private void cascadeEarly() {
+        final double elapsed = (double) (now - cascadedAt);
+        cascadedAt = now;
+        for (int level = 1; level < LEVELS; level++) {
+            final long width = 1L << (level * LEVEL_BITS);
+            final long left = width - 1 - (now & (width - 1));
+            final int bucket = bucketAt(level, tick(level, now) + 1);
+            if (elapsed > 0) {
+                cascade(bucket, (int) Math.ceil(buckets.count(bucket) * (elapsed / (elapsed + (double) left))));
             }
-            set(place, slots[earliest], expiries[earliest]);
-            place = earliest;
         }
-        set(place, slot, expiry);
     }
 
-    private boolean isBefore(final int slot, final long expiry, final int place) {
-        return expiry < expiries[place] || (expiry == expiries[place] && ids[slot] < ids[slots[place]]);
+    private void cascade(final int bucket, final int count) {
+        for (int left = count; left > 0; left -= BATCH) {
+            final int batch = Math.min(left, BATCH);
+            buckets.copyPlaces(bucket, cascading, batch);
+            for (int i = 0; i < batch; i++) {
+                put(buckets.idAt(cascading[i]), buckets.expiryAt(cascading[i]));
+            }
+            indexNewTimers();
+        }
     }
 
-    private void set(final int place, final int slot, final long expiry) {
-        expiries[place] = expiry;
-        slots[place] = slot;
-        places[slot] = place;
+    private int bucketOf(final long expiry) {
+        int level = 0;
+        while (level < LEVELS - 1 && tick(level + 1, expiry) - tick(level + 1, now) > 1) {
+            level++;
+        }
+        return bucketAt(level, tick(level, expiry));
     }
 
-    /** All timers at one moment, in the order of the heap. Putting them in this order into an empty queue creates the same heap. */
-    static final class View {
-        private final long[] expiries;
-        private final int[] slots;
-        private final long[] ids;
+    /** Returns the time in units of the buckets of a level. */
+    private static long tick(final int level, final long time) {
+        return time >> (level * LEVEL_BITS);
+    }
 
-        private View(final long[] expiries, final int[] slots, final long[] ids) {
-            this.expiries = expiries;
-            this.slots = slots;
-            this.ids = ids;
-        }
-
-        int size() {
-            return expiries.length;
-        }
-
-        long expiryAt(final int place) {
-            return expiries[place];
-        }
-
-        long idAt(final int place) {
-            return ids[slots[place]];
-        }
+    private static int bucketAt(final int level, final long tick) {
+        return level * BUCKETS_PER_LEVEL + (int) (tick & (BUCKETS_PER_LEVEL - 1));
     }
 }

@@ -8,67 +8,167 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The queue behaves like a sorted map, after any sequence of operations. */
+/** The queue behaves like a sorted set of timers, after any sequence of operations. */
 class TimerQueueTest {
-    private static final int SEEDS = 100;
-    private static final int STEPS = 2_000;
+    private static final int SEEDS = 200;
+    private static final int STEPS = 400;
+    private static final long TODAY_MS = 1_800_000_000_000L;
 
     @Test
-    void shouldReturnTimersInTheOrderOfExpiryAndId() {
-        Seeds.forEach(TimerQueueTest.class, SEEDS, TimerQueueTest::run);
+    void shouldExpireTimersInTheOrderOfExpiryAndId() {
+        Seeds.forEach(TimerQueueTest.class, SEEDS, seed -> new Run(seed).run());
     }
 
-    private static void run(final long seed) {
-        final Random random = new Random(seed);
-        final Map<Long, Long> model = new HashMap<>();
+    @Test
+    void shouldReportTheExactExpiryWhenNoTimerWasMovedOrRemoved() {
         final TimerQueue queue = new TimerQueue();
-        final int ids = 1 + random.nextInt(500);
-        final int times = 1 + random.nextInt(1_000);
-        for (int step = 0; step < STEPS; step++) {
-            final long id = random.nextLong(ids) - ids / 2;
-            switch (random.nextInt(5)) {
-                case 0 -> assertThat(queue.remove(id)).isEqualTo(model.remove(id) != null);
-                case 1 -> removeFirst(queue, model);
-                default -> {
-                    final long expiry = random.nextInt(times);
-                    queue.put(id, expiry);
-                    model.put(id, expiry);
+        queue.tryExpire(TODAY_MS);
+        for (int bits = 61; bits >= 0; bits--) {
+            queue.put(bits, TODAY_MS + (1L << bits));
+        }
+
+        for (int bits = 0; bits <= 61; bits++) {
+            final long expiry = TODAY_MS + (1L << bits);
+            assertThat(queue.nextExpiry()).isEqualTo(expiry);
+            assertThat(queue.tryExpire(expiry - 1)).isFalse();
+            assertThat(queue.tryExpire(expiry)).isTrue();
+            assertThat(queue.expiredId()).isEqualTo(bits);
+            assertThat(queue.tryExpire(expiry)).isFalse();
+        }
+
+        assertThat(queue.nextExpiry()).isEqualTo(Timers.NOT_SCHEDULED);
+    }
+
+    @Test
+    void shouldKeepATimerWithTheLatestPossibleExpiry() {
+        final TimerQueue queue = new TimerQueue();
+        queue.put(7, Long.MAX_VALUE - 1);
+
+        assertThat(queue.tryExpire(Long.MAX_VALUE - 2)).isFalse();
+        assertThat(queue.tryExpire(Long.MAX_VALUE)).isTrue();
+        assertThat(queue.expiredAt()).isEqualTo(Long.MAX_VALUE - 1);
+        assertThat(queue.tryExpire(Long.MAX_VALUE)).isFalse();
+    }
+
+    private record Timer(long id, long expiry) {}
+
+    /** One random sequence of operations, on the queue and on a model. */
+    private static final class Run {
+        private final Random random;
+        private final Map<Long, Timer> byId = new HashMap<>();
+        private final TreeSet<Timer> sorted =
+                new TreeSet<>(Comparator.comparingLong(Timer::expiry).thenComparingLong(Timer::id));
+        private final int idCount;
+        private final long idStride;
+        private final int delayBits;
+        /** Expiries are multiples of this, so that many timers have the same. */
+        private final long grid;
+
+        private TimerQueue queue = new TimerQueue();
+        private long time;
+
+        private Run(final long seed) {
+            random = new Random(seed);
+            idCount = 1 + random.nextInt(2_000);
+            idStride = random.nextBoolean() ? 1 : random.nextLong();
+            delayBits = 1 + random.nextInt(random.nextBoolean() ? 20 : 50);
+            grid = 1L << (random.nextBoolean() ? 0 : random.nextInt(delayBits));
+            time = random.nextBoolean() ? 0 : TODAY_MS;
+        }
+
+        private void run() {
+            for (int step = 0; step < STEPS; step++) {
+                if (random.nextInt(4) == 0) {
+                    expireUntil(time + delay() / 4);
+                } else {
+                    change(1 + random.nextInt(1 << random.nextInt(8)));
                 }
             }
-            assertThat(queue.size()).isEqualTo(model.size());
-            assertThat(queue.expiryOf(id)).isEqualTo(model.getOrDefault(id, Timers.NOT_SCHEDULED));
+            expireUntil(Long.MAX_VALUE / 2);
         }
-        final TimerQueue copy = copyOf(queue);
-        while (queue.size() > 0) {
-            assertThat(copy.firstId()).isEqualTo(queue.firstId());
-            copy.remove(copy.firstId());
-            removeFirst(queue, model);
-        }
-        assertThat(queue.firstExpiry()).isEqualTo(Timers.NOT_SCHEDULED);
-    }
 
-    private static void removeFirst(final TimerQueue queue, final Map<Long, Long> model) {
-        model.entrySet().stream()
-                .min(Comparator.comparingLong(Map.Entry<Long, Long>::getValue).thenComparing(Map.Entry::getKey))
-                .ifPresent(first -> {
-                    assertThat(queue.firstExpiry()).isEqualTo(first.getValue());
-                    assertThat(queue.firstId()).isEqualTo(first.getKey());
-                    assertThat(queue.remove(first.getKey())).isTrue();
-                    model.remove(first.getKey());
-                });
-    }
-
-    private static TimerQueue copyOf(final TimerQueue queue) {
-        final TimerQueue copy = new TimerQueue();
-        copy.put(1, 1);
-        copy.clear();
-        final TimerQueue.View view = queue.view();
-        for (int place = 0; place < view.size(); place++) {
-            copy.put(view.idAt(place), view.expiryAt(place));
-            assertThat(copy.idAt(place)).isEqualTo(view.idAt(place));
+        /** Changes several timers without reading the queue in between. */
+        private void change(final int count) {
+            for (int i = 0; i < count; i++) {
+                final Timer timer = new Timer(randomId(), ((time + delay()) / grid + 1) * grid);
+                queue.put(timer.id(), timer.expiry());
+                forget(timer.id());
+                byId.put(timer.id(), timer);
+                sorted.add(timer);
+            }
+            final long id = randomId();
+            switch (random.nextInt(40)) {
+                case 0 -> restore();
+                case 1, 2, 3, 4 -> assertThat(queue.size()).isEqualTo(byId.size());
+                case 5, 6, 7, 8 ->
+                    assertThat(queue.expiryOf(id))
+                            .isEqualTo(byId.getOrDefault(id, new Timer(id, Timers.NOT_SCHEDULED))
+                                    .expiry());
+                default -> {
+                    if (random.nextBoolean()) {
+                        assertThat(queue.remove(id)).isEqualTo(forget(id));
+                    }
+                }
+            }
+            checkNextExpiry();
         }
-        return copy;
+
+        /** Also changes timers between two that expire, as a state machine may. */
+        private void expireUntil(final long newTime) {
+            time = newTime;
+            while (!sorted.isEmpty() && sorted.first().expiry() <= time) {
+                assertThat(queue.tryExpire(time)).isTrue();
+                assertThat(new Timer(queue.expiredId(), queue.expiredAt())).isEqualTo(sorted.first());
+                forget(queue.expiredId());
+                checkNextExpiry();
+                if (random.nextInt(8) == 0) {
+                    change(1);
+                }
+            }
+            assertThat(queue.tryExpire(time)).isFalse();
+            assertThat(queue.nextExpiry()).isGreaterThan(time);
+            checkNextExpiry();
+        }
+
+        private void checkNextExpiry() {
+            if (sorted.isEmpty()) {
+                assertThat(queue.nextExpiry()).isEqualTo(Timers.NOT_SCHEDULED);
+            } else {
+                assertThat(queue.nextExpiry())
+                        .isLessThanOrEqualTo(sorted.first().expiry());
+            }
+        }
+
+        /** Continues with a copy, as after a snapshot. */
+        private void restore() {
+            final long hash = queue.hash();
+            final long[] timers = queue.toArray();
+            if (random.nextBoolean()) {
+                queue = new TimerQueue();
+            } else {
+                queue.clear();
+            }
+            assertThat(queue.hash()).isZero();
+            for (int i = 0; i < timers.length; i += 2) {
+                queue.put(timers[i], timers[i + 1]);
+            }
+            assertThat(queue.hash()).isEqualTo(hash).isNotZero();
+        }
+
+        private boolean forget(final long id) {
+            final Timer timer = byId.remove(id);
+            return timer != null && sorted.remove(timer);
+        }
+
+        private long randomId() {
+            return (random.nextInt(idCount) - idCount / 2) * idStride;
+        }
+
+        private long delay() {
+            return random.nextLong(1L << (1 + random.nextInt(delayBits)));
+        }
     }
 }

@@ -23,8 +23,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Cost of a timer on one replica, by the number of pending timers. In each millisecond of replicated time, 1,000 timers expire and start again,
- * or 1,000 timers that have not expired get a later time. The score is for one of them.
+ * Cost of a timer on one replica, by the number of pending timers. In each millisecond of replicated time, 1,000 timers are used in one of
+ * the ways of {@link Use}. The score is for one of them.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -32,9 +32,13 @@ import org.openjdk.jmh.annotations.State;
 public class TimerBenchmark {
     /** What happens to the timers. */
     public enum Use {
-        /** They expire, and the state machine starts them again. */
+        /** A command starts them with new ids from a counter, and a later command cancels them, as with the time-outs of requests. */
+        CANCEL,
+        /** A command starts them with new ids from a counter, and they expire, as with delayed jobs. */
+        DELAY,
+        /** They expire, and the state machine starts them again. Their ids are far apart. */
         EXPIRE,
-        /** A command gives them a later time, as when leases are renewed. */
+        /** A command gives them a later time, as when leases are renewed. Their ids are far apart. */
         RENEW
     }
 
@@ -45,7 +49,7 @@ public class TimerBenchmark {
     private static final int COMMAND_BYTES = 16;
     private static final long INITIAL_REPLY_BYTES = 1 << 20;
 
-    /** Whether the timers expire or are renewed. */
+    /** What happens to the timers. */
     @Param
     public Use use;
 
@@ -97,14 +101,18 @@ public class TimerBenchmark {
         private final int pending;
         /** Time in which each timer is used once. */
         private final int periodMs;
+        /** Additional delay of timers that must not expire. */
+        private final int slackMs;
 
         private @Nullable Timers clock;
-        private int nextId;
+        private boolean isStarted;
+        private long nextId;
 
         private TimerLoad(final Use use, final int pending) {
             this.use = use;
             this.pending = pending;
             periodMs = pending / TIMERS_PER_MS;
+            slackMs = use == Use.RENEW || use == Use.CANCEL ? periodMs : 0;
         }
 
         @Override
@@ -115,24 +123,50 @@ public class TimerBenchmark {
         @Override
         public void apply(final CommittedCommand command, final ResponseWriter response) {
             final Timers timers = Objects.requireNonNull(clock);
-            if (timers.count() == 0) {
-                for (int id = 0; id < pending; id++) {
-                    timers.schedule(id, timers.timeMs() + 1 + id % periodMs + (use == Use.RENEW ? periodMs : 0));
+            if (!isStarted) {
+                startAll(timers);
+                return;
+            }
+            final long expiryMs = timers.timeMs() + periodMs + slackMs;
+            if (use == Use.RENEW) {
+                renew(timers, expiryMs);
+            } else if (use != Use.EXPIRE) {
+                startNew(timers, expiryMs);
+            }
+        }
+
+        private void startAll(final Timers timers) {
+            final boolean isCounted = use == Use.CANCEL || use == Use.DELAY;
+            for (int id = 0; id < pending; id++) {
+                timers.schedule(id, timers.timeMs() + 1 + slackMs + (isCounted ? id / TIMERS_PER_MS : id % periodMs));
+            }
+            nextId = isCounted ? pending : 0;
+            isStarted = true;
+        }
+
+        private void renew(final Timers timers, final long expiryMs) {
+            for (int i = 0; i < TIMERS_PER_MS; i++) {
+                nextId = (nextId + STRIDE) % pending;
+                timers.schedule(nextId, expiryMs);
+            }
+        }
+
+        private void startNew(final Timers timers, final long expiryMs) {
+            for (int i = 0; i < TIMERS_PER_MS; i++, nextId++) {
+                if (use == Use.CANCEL) {
+                    timers.cancel(nextId - pending);
                 }
-            } else if (use == Use.RENEW) {
-                for (int i = 0; i < TIMERS_PER_MS; i++) {
-                    nextId = (nextId + STRIDE) % pending;
-                    timers.schedule(nextId, timers.timeMs() + 2L * periodMs);
-                }
+                timers.schedule(nextId, expiryMs);
             }
         }
 
         @Override
         public void onTimer(final long timerId, final long expiryMs) {
-            if (use == Use.RENEW) {
-                throw new IllegalStateException("a timer expired before it was renewed: timerId=" + timerId);
+            if (use == Use.EXPIRE) {
+                Objects.requireNonNull(clock).schedule(timerId, expiryMs + periodMs);
+            } else if (use != Use.DELAY) {
+                throw new IllegalStateException("a timer expired too early: timerId=" + timerId + ", use=" + use);
             }
-            Objects.requireNonNull(clock).schedule(timerId, expiryMs + periodMs);
         }
 
         @Override

@@ -28,7 +28,7 @@
  *   ReadIndexBenchmark       a round of reads, by cluster size             io.balsa.consensus
  *   ReadModeBenchmark        queries in each mode, and writes: the work    io.balsa.node
  *   DurableRequestBenchmark  the same requests, with sockets and a disk
- *   TimerBenchmark           timers that expire or are renewed             io.balsa.statemachine
+ *   TimerBenchmark           timers that expire, end early or are renewed  io.balsa.statemachine
  *   EventBenchmark           events of the state machine to 1,000 clients
  *   ElectionBenchmark        campaign until all have committed, by cluster size and log length
  *   IdleGroupBenchmark       ticks and heartbeats of a group at rest

@@ -1,0 +1,127 @@
+package io.balsa.apply;
+
+import java.util.Arrays;
+
+/**
+ * Finds the place of a timer in {@link TimerBuckets} by its id: a hash table whose chains link the places.
+ *
+ * <p>With a million timers, waiting for memory is the main cost of a timer. So this table differs from Agrona's maps. It is small, because
+ * it stores no ids. It keeps consecutive ids side by side, because ids often come from a counter. And it can {@link #prefetch} many ids, so
+ * that the waits overlap.
+ *
+ * <p>Threading: one owner.
+ */
+final class TimerIndex {
+    private static final int NONE = TimerBuckets.NONE;
+    private static final int INITIAL_BITS = 6;
+    /** The smaller part of the golden section of 2 to the power of 64: 0.38. */
+    private static final long GOLDEN_SECTION = 0x61C8864680B583EBL;
+
+    private final TimerBuckets buckets;
+    /** The table has 2 to the power of this many chains, and at most half as many timers. */
+    private int bits = INITIAL_BITS;
+    /** For each chain, its first place. */
+    private int[] heads = emptyChains(INITIAL_BITS);
+    /** For each place, the next one in its chain. */
+    private int[] next = new int[1 << INITIAL_BITS];
+
+    private int size;
+    /** Keeps the compiler from removing the reads of {@link #prefetch}. */
+    @SuppressWarnings("UnusedVariable")
+    private long prefetched;
+
+    TimerIndex(final TimerBuckets buckets) {
+        this.buckets = buckets;
+    }
+
+    int size() {
+        return size;
+    }
+
+    /** Returns the place of an id, or {@link TimerBuckets#NONE}. */
+    int get(final long id) {
+        int place = heads[chainOf(id)];
+        while (place != NONE && buckets.idAt(place) != id) {
+            place = next[place];
+        }
+        return place;
+    }
+
+    /** Sets the place of an id. Returns its old place, or {@link TimerBuckets#NONE}. */
+    int put(final long id, final int place) {
+        final int oldPlace = remove(id);
+        if (place >= next.length) {
+            next = Arrays.copyOf(next, place + (place >> 1));
+        }
+        if (++size > heads.length / 2) {
+            grow();
+        }
+        link(id, place);
+        return oldPlace;
+    }
+
+    /** Removes an id. Returns its place, or {@link TimerBuckets#NONE}. */
+    int remove(final long id) {
+        final int chain = chainOf(id);
+        for (int place = heads[chain], before = NONE; place != NONE; before = place, place = next[place]) {
+            if (buckets.idAt(place) == id) {
+                if (before == NONE) {
+                    heads[chain] = next[place];
+                } else {
+                    next[before] = next[place];
+                }
+                size--;
+                return place;
+            }
+        }
+        return NONE;
+    }
+
+    /** Loads the first timer in the chain of each id into the processor's cache. */
+    void prefetch(final long[] ids, final int from, final int untilExclusive) {
+        long sum = 0;
+        for (int i = from; i < untilExclusive; i++) {
+            final int place = Math.max(0, heads[chainOf(ids[i])]);
+            sum += buckets.idAt(place) + next[place];
+        }
+        prefetched = sum;
+    }
+
+    void clear() {
+        Arrays.fill(heads, NONE);
+        size = 0;
+    }
+
+    private void link(final long id, final int place) {
+        final int chain = chainOf(id);
+        next[place] = heads[chain];
+        heads[chain] = place;
+    }
+
+    /**
+     * The high bits of an id choose an offset by Fibonacci hashing, and the low bits are added. When a counter reaches the next high bits,
+     * it skips 0.38 of the table. At most half of the table is used, so consecutive ids never share a chain.
+     */
+    private int chainOf(final long id) {
+        final long offset = ((id >>> bits) * GOLDEN_SECTION) >>> (Long.SIZE - bits);
+        return (int) (offset + id) & (heads.length - 1);
+    }
+
+    private void grow() {
+        final int[] oldHeads = heads;
+        heads = emptyChains(++bits);
+        for (final int head : oldHeads) {
+            for (int place = head; place != NONE; ) {
+                final int following = next[place];
+                link(buckets.idAt(place), place);
+                place = following;
+            }
+        }
+    }
+
+    private static int[] emptyChains(final int bits) {
+        final int[] empty = new int[1 << bits];
+        Arrays.fill(empty, NONE);
+        return empty;
+    }
+}
