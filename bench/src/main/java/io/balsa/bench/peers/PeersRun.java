@@ -9,6 +9,7 @@ import io.balsa.compare.platform.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class PeersRun {
         this.modules = modules;
         this.directory = directory;
         this.progress = progress;
-        this.startedAt = startedAt.toString();
+        this.startedAt = startedAt.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
     /**
