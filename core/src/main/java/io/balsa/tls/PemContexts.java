@@ -4,8 +4,10 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Provides an SSL context from PEM files, and a new one after the files have changed. The files are checked when a connection starts, at
@@ -23,12 +25,18 @@ final class PemContexts implements Supplier<SSLContext> {
     private SSLContext context;
     private long checkedNs = System.nanoTime();
     private String reported = "";
+    private Function<SSLContext, @Nullable String> flaws = any -> null;
 
     /** @throws IllegalArgumentException if the files are not usable */
     PemContexts(final PemFiles files) {
         this.files = files;
         content = files.read();
         context = files.context(content);
+    }
+
+    /** Sets the check for new certificates. The function returns why a context does not work, or null. */
+    synchronized void checkWith(final Function<SSLContext, @Nullable String> check) {
+        flaws = check;
     }
 
     @Override
@@ -46,7 +54,7 @@ final class PemContexts implements Supplier<SSLContext> {
         try {
             final PemFiles.Content current = files.read();
             if (!isSame(current, content)) {
-                context = files.context(current);
+                context = checked(current);
                 content = current;
                 reported = "";
                 LOGGER.log(Level.INFO, "certificates renewed: tls.certificate=" + files.certificate());
@@ -58,6 +66,20 @@ final class PemContexts implements Supplier<SSLContext> {
                 LOGGER.log(Level.WARNING, "new certificates are not usable, the previous ones stay in use: " + reason);
             }
         }
+    }
+
+    /**
+     * Returns the context for new files. A change of only the authorities is never rejected, because it may withdraw the trust in a stolen key.
+     *
+     * @throws IllegalArgumentException if the new certificate does not work, and the previous one does
+     */
+    private SSLContext checked(final PemFiles.Content current) {
+        final SSLContext renewed = files.context(current);
+        final String flaw = Arrays.equals(current.certificate(), content.certificate()) ? null : flaws.apply(renewed);
+        if (flaw != null && flaws.apply(context) == null) {
+            throw new IllegalArgumentException(flaw);
+        }
+        return renewed;
     }
 
     private static boolean isSame(final PemFiles.Content one, final PemFiles.Content other) {

@@ -1,6 +1,7 @@
 package io.balsa.tls;
 
 import io.balsa.disk.PathText;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.channels.spi.SelectorProvider;
@@ -160,11 +161,26 @@ public final class TlsConfig {
         return mode == TlsMode.OFF ? sockets : new TlsSockets(sockets, mode, contexts());
     }
 
-    /** Logs a warning if the certificate does not name this node. Then other nodes and all clients reject it. */
+    /**
+     * Logs a warning if the certificate does not name this node. Then other nodes and all clients reject it. Renewed files are checked, too:
+     * a certificate that does not work for this node never replaces one that works.
+     */
     public void checkNode(final long clusterId, final int nodeId) {
         final String mismatch = mismatch(clusterId, nodeId);
         if (mismatch != null) {
             LOGGER.log(Level.WARNING, "others will reject this node: reason=" + mismatch);
+        }
+        if (files != null && contexts() instanceof PemContexts renewed) {
+            renewed.checkWith(context -> flaw(context, clusterId, nodeId));
+        }
+    }
+
+    /** Returns why others would reject a node with this context, or null. */
+    private static @Nullable String flaw(final SSLContext context, final long clusterId, final int nodeId) {
+        try {
+            return NodeCertificate.mismatch(TlsTrial.run(context), clusterId, nodeId);
+        } catch (final IOException e) {
+            return String.valueOf(e.getMessage());
         }
     }
 
@@ -190,7 +206,11 @@ public final class TlsConfig {
         }
         if (!isTried) {
             isTried = true;
-            own = TlsTrial.run(known.get());
+            try {
+                own = TlsTrial.run(known.get());
+            } catch (final IOException e) {
+                LOGGER.log(Level.WARNING, String.valueOf(e.getMessage()));
+            }
         }
         return known;
     }

@@ -1,14 +1,12 @@
 package io.balsa.tls;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a TLS handshake in memory, with the same SSL context on both sides.
@@ -17,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * time. The trial also shows whether the certificate of this process has expired.
  */
 final class TlsTrial {
-    private static final Logger LOGGER = System.getLogger("io.balsa.tls");
     /** A handshake needs about twenty steps of each side. */
     private static final int MOST_STEPS = 1000;
 
@@ -36,18 +33,21 @@ final class TlsTrial {
         content = ByteBuffer.allocate(client.getSession().getApplicationBufferSize());
     }
 
-    /** Returns the certificate of this side. If the connection fails, logs a warning and returns null. */
-    static @Nullable X509Certificate run(final SSLContext context) {
+    /**
+     * Returns the certificate of this side.
+     *
+     * @throws IOException if the connection fails; the message says why
+     */
+    static X509Certificate run(final SSLContext context) throws IOException {
         try {
             final TlsTrial trial = new TlsTrial(context);
             trial.shakeHands();
             return (X509Certificate) trial.client.getSession().getPeerCertificates()[0];
         } catch (final SSLException e) {
-            LOGGER.log(
-                    Level.WARNING,
+            throw new IOException(
                     "this process does not accept its own certificate, so others may reject it, too: reason="
-                            + TlsFailure.explain(e).getMessage());
-            return null;
+                            + TlsFailure.explain(e).getMessage(),
+                    e);
         }
     }
 
