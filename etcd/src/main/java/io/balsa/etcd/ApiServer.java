@@ -15,7 +15,6 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
@@ -118,11 +117,11 @@ final class ApiServer implements AutoCloseable {
 
     /** Prepares each new connection. */
     private static final class Connections extends ChannelInitializer<Channel> {
-        private final @Nullable SslContext tls;
+        private final @Nullable ServerTls tls;
         private final Supplier<HttpDetector> detectors;
         private final ChannelGroup all;
 
-        Connections(final @Nullable SslContext tls, final Supplier<HttpDetector> detectors, final ChannelGroup all) {
+        Connections(final @Nullable ServerTls tls, final Supplier<HttpDetector> detectors, final ChannelGroup all) {
             this.all = all;
             this.tls = tls;
             this.detectors = detectors;
@@ -132,7 +131,7 @@ final class ApiServer implements AutoCloseable {
         protected void initChannel(final Channel channel) {
             all.add(channel);
             if (tls != null) {
-                channel.pipeline().addLast(tls.newHandler(channel.alloc()));
+                channel.pipeline().addLast(tls.context().newHandler(channel.alloc()));
             }
             channel.pipeline().addLast(detectors.get());
         }

@@ -3,7 +3,6 @@ package io.balsa.etcd;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.tls.TlsMode;
-import io.netty.handler.ssl.SslContext;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ record EtcdSettings(
         int maxRequestBytes,
         int maxTxnOperations,
         int progressIntervalS,
-        @Nullable SslContext tls) {
+        @Nullable ServerTls tls) {
     static final String PREFIX = "etcd.";
 
     private static final String PORT = PREFIX + "port";

@@ -15,6 +15,7 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 import javax.net.ssl.SSLException;
@@ -46,6 +47,33 @@ final class ServerTlsTest {
             assertThat(range(node, known).getCount()).isZero();
             assertThatThrownBy(() -> range(node, context(client))).isInstanceOf(StatusRuntimeException.class);
         }
+    }
+
+    @Test
+    void shouldUseRenewedFilesForNewConnections() throws Exception {
+        final Properties first = server("first");
+        final Properties second = server("second");
+        final Path certificate = Path.of(first.getProperty("tls.certificate"));
+        final Path key = Path.of(first.getProperty("tls.key"));
+        final Properties settings = new Properties();
+        settings.setProperty("etcd.tls.certificate", certificate.toString());
+        settings.setProperty("etcd.tls.key", key.toString());
+
+        try (GatewayNode node = GatewayNode.start(folder, settings)) {
+            Files.writeString(certificate, "-----BEGIN");
+            assertThat(range(node, context(first)).getCount()).isZero();
+
+            Files.write(certificate, Files.readAllBytes(Path.of(second.getProperty("tls.certificate"))));
+            Files.write(key, Files.readAllBytes(Path.of(second.getProperty("tls.key"))));
+            assertThat(range(node, context(second)).getCount()).isZero();
+        }
+    }
+
+    /** Returns the files of a server with an authority of its own. */
+    private Properties server(final String authority) {
+        return new TestAuthority(folder.resolve(authority))
+                .issue(TlsMode.REQUIRED, "server", "-ext", "san=ip:127.0.0.1")
+                .toProperties();
     }
 
     private static SslContextBuilder context(final Properties client) {
