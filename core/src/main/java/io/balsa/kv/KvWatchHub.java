@@ -67,12 +67,23 @@ public final class KvWatchHub implements AutoCloseable {
      *
      * @param fromRevision first revision whose changes the watcher wants; it may be in the future
      * @param withPrevious whether the watcher wants the record before each change
+     * @throws IllegalArgumentException if the range is one empty key, or a bound is longer than any key
      */
     public KvWatch watch(
             final KvRange range, final long fromRevision, final boolean withPrevious, final KvWatcher watcher) {
+        check(range);
         final KvWatch watch = new KvWatch(this, range, fromRevision, withPrevious, watcher);
         submit(() -> behind.add(watch));
         return watch;
+    }
+
+    /** The store would reject each query for an invalid range, and the watcher would wait forever. */
+    private static void check(final KvRange range) {
+        final int length = Math.max(range.from().length, range.to().length);
+        if (length > KvRequestLayout.MAX_KEY_LENGTH || (range.isOneKey() && length == 0)) {
+            throw new IllegalArgumentException("key length out of range: length=" + length + "; use 1 to "
+                    + KvRequestLayout.MAX_KEY_LENGTH + " bytes");
+        }
     }
 
     /** Looks for new changes now. Never blocks. */

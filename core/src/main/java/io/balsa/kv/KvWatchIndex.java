@@ -64,7 +64,8 @@ final class KvWatchIndex {
             final byte[] end = KvCoverage.end(group.range);
             from = from == null || Arrays.compareUnsigned(group.range.from(), from) < 0 ? group.range.from() : from;
             to = Arrays.compareUnsigned(end, to) > 0 ? end : to;
-            isBounded &= end.length > 0;
+            // The store rejects an end that is longer than any key. The range of one very long key has such an end.
+            isBounded &= end.length > 0 && end.length <= KvRequestLayout.MAX_KEY_LENGTH;
         }
         return new KvRange(Objects.requireNonNull(from), isBounded ? to : new byte[0], false);
     }

@@ -2,6 +2,7 @@ package io.balsa.kv;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.balsa.client.ReadMode;
 import io.balsa.kv.store.HistoryLimits;
@@ -299,6 +300,42 @@ class KvWatchHubTest {
             });
         }
         assertThat(hasFailed).isTrue();
+    }
+
+    @Test
+    void shouldServeAllWatchersWhenOneWatchesALongestKey() {
+        final KvHarness kv = new KvHarness();
+        final KvClient client = KvHistoryTest.clientOf(kv);
+        kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+        client.limitHistory(HistoryLimits.EVERYTHING);
+        final KvRecords empty = client.read(KvRead.of(KvRange.all()));
+        final Replica replica = new Replica(1, empty);
+        final KvRange longest = KvRange.key("z".repeat(KvRequestLayout.MAX_KEY_LENGTH));
+        try (KvWatchHub hub = new KvWatchHub(query -> query(kv, query), 1)) {
+            final KvWatch first = hub.watch(longest, 2, true, new Replica(2, empty));
+            final KvWatch second = hub.watch(KvRange.key("k"), 2, true, replica);
+            Spin.until(() -> first.group != null && second.group != null);
+
+            client.put(new byte[] {'k'}, new byte[0]);
+
+            Spin.until(() -> {
+                second.resume();
+                return !replica.records().isEmpty();
+            });
+        }
+        assertThat(replica.records()).containsOnlyKeys("k");
+    }
+
+    @Test
+    void shouldRejectAWatchOfAnImpossibleKey() {
+        final Replica replica = new Replica(1, new KvRecords(1, 0, false, false, List.of()));
+        final byte[] tooLong = new byte[KvRequestLayout.MAX_KEY_LENGTH + 1];
+        try (KvWatchHub hub = new KvWatchHub(UnaryOperator.identity(), 1)) {
+            for (final KvRange range :
+                    List.of(KvRange.key(""), KvRange.key(tooLong), KvRange.between(new byte[1], tooLong))) {
+                assertThatIllegalArgumentException().isThrownBy(() -> hub.watch(range, 2, true, replica));
+            }
+        }
     }
 
     /** Clients that were created from each other are closed together. */
