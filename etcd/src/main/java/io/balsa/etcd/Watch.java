@@ -28,6 +28,9 @@ final class Watch implements KvWatcher {
     private volatile @Nullable KvWatch position;
     private volatile boolean isIdle;
 
+    /** The highest revision that the client has reached: by the start of the watch, an event, or a notice. Owned by the stream. */
+    private long knownRevision;
+
     Watch(final WatchStream stream, final long id, final WatchCreateRequest request, final int maxResponseBytes) {
         this.stream = stream;
         this.id = id;
@@ -48,6 +51,19 @@ final class Watch implements KvWatcher {
     long revision() {
         final KvWatch current = position;
         return current == null ? 0 : current.revision();
+    }
+
+    /** Notes that the client needs no changes up to a revision any more. */
+    void onKnown(final long revision) {
+        knownRevision = Math.max(knownRevision, revision);
+    }
+
+    /**
+     * Returns whether the client may be told this progress. After a reconnect, the client restarts the watch after the revision of the last
+     * notice. So a notice with an older revision would make it get changes twice.
+     */
+    boolean allowsProgress(final long revision) {
+        return revision >= knownRevision;
     }
 
     /** Returns whether the client wants to know the progress, and got nothing since the last time this was called. */

@@ -7,9 +7,11 @@ import io.balsa.etcd.WatchMessages.WatchResponse;
 import io.balsa.kv.KvChanges;
 import io.balsa.kv.KvException;
 import io.balsa.kv.KvRange;
+import io.balsa.kv.KvRequestLayout;
 import io.balsa.kv.KvWatchHub;
 import io.grpc.Status;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +39,6 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     private final Map<Long, Watch> watches = new HashMap<>();
     private long nextId;
     private boolean hasEnded;
-    /** Highest revision of an event that was sent. */
-    private long sentRevision;
-
     private boolean isProgressRequested;
     /** Completes when all earlier requests are executed. */
     private CompletionStage<?> last = CompletableFuture.completedFuture(null);
@@ -93,6 +92,9 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
 
     /** Returns why the client may not watch a range, or an empty text. The store checks this when it is asked for future changes. */
     private CompletionStage<String> refusal(final WatchCreateRequest request) {
+        if (Math.max(request.key().length, request.rangeEnd().length) > KvRequestLayout.MAX_KEY_LENGTH) {
+            return CompletableFuture.completedFuture(refusal("InvalidArgument", EtcdError.REQUEST_TOO_LARGE.status()));
+        }
         final byte[] query = KvChanges.toQuery(range(request), Long.MAX_VALUE, 0, false);
         return access.query(query, ReadMode.LOCAL).thenApply(response -> {
             try {
@@ -133,6 +135,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         call.send(new WatchResponse(headers.at(newest), id, true, false, 0, "", false, List.of()));
         final long first = request.startRevision() == 0 ? newest + 1 : request.startRevision();
         final Watch watch = new Watch(this, id, request, maxResponseBytes);
+        watch.onKnown(first - 1);
         watches.put(id, watch);
         watch.start(hub.watch(range(request), first, request.prevKv(), watch));
     }
@@ -166,29 +169,23 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         }
     }
 
-    /**
-     * Answers a request for the progress, unless one watch is still behind an event that another watch has sent. After a reconnect, the
-     * client restarts all its watches at the revision in the answer. It would then get that event twice.
-     */
+    /** Answers a request for the progress as soon as all watches allow it. The client applies the answer to each of them. */
     synchronized void answerProgress() {
         if (isProgressRequested) {
-            final long progress = progress();
-            if (progress >= sentRevision) {
-                isProgressRequested = false;
-                send(NO_WATCH, progress);
-            }
+            isProgressRequested = !trySendProgress(NO_WATCH, watches.values());
         }
     }
 
-    /** Returns a revision up to which all watches have sent their changes. */
-    private long progress() {
-        return watches.values().stream().mapToLong(Watch::revision).min().orElseGet(revision);
-    }
-
-    private void send(final long id, final long progress) {
-        // A watch may start in the future.
-        final long reached = Math.min(progress, revision.getAsLong());
-        call.send(new WatchResponse(headers.at(reached), id, false, false, 0, "", false, List.of()));
+    /** Sends a revision up to which some watches have sent their changes. Returns false if one of them does not allow it yet. */
+    private boolean trySendProgress(final long id, final Collection<Watch> receivers) {
+        // A watch may start after the newest revision of this node.
+        final long progress = receivers.stream().mapToLong(Watch::revision).reduce(revision.getAsLong(), Math::min);
+        if (!receivers.stream().allMatch(watch -> watch.allowsProgress(progress))) {
+            return false;
+        }
+        receivers.forEach(watch -> watch.onKnown(progress));
+        call.send(new WatchResponse(headers.at(progress), id, false, false, 0, "", false, List.of()));
+        return true;
     }
 
     /**
@@ -206,7 +203,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         if (!call.isReady(bytes)) {
             return false;
         }
-        sentRevision = Math.max(sentRevision, lastRevision);
+        watch.onKnown(lastRevision);
         responses.forEach(call::send);
         return true;
     }
@@ -238,7 +235,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     synchronized void notifyProgress() {
         watches.forEach((id, watch) -> {
             if (watch.isProgressDue()) {
-                send(id, watch.revision());
+                trySendProgress(id, List.of(watch));
             }
         });
     }

@@ -40,12 +40,7 @@ final class WaitingClientsTest {
                 RawClient client = new RawClient(node.port(), WINDOW)) {
             client.open(1, "Watch/Watch");
             for (int i = 0; i < 2; i++) {
-                send(
-                        client,
-                        WatchRequest.newBuilder()
-                                .setCreateRequest(
-                                        WatchCreateRequest.newBuilder().setKey(KEY)));
-                assertThat(next(client).getCreated()).isTrue();
+                assertThat(create(client, KEY, 0).getCreated()).isTrue();
             }
             // The event of one watch fills the stream, so that the other watch stays behind.
             final long revision = writer.kv()
@@ -66,6 +61,42 @@ final class WaitingClientsTest {
             assertThat(next(client).getEventsCount()).isOne();
             assertThat(next(client).getEventsCount()).isOne();
             assertThat(next(client).getHeader().getRevision()).isEqualTo(revision);
+        }
+    }
+
+    /** The client has seen the revision 3 on another node, and continues its watch on a node that is behind. */
+    @Test
+    void shouldNotReportProgressBeforeTheStartOfAWatch() throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder);
+                ApiClient writer = new ApiClient(node.port());
+                RawClient client = new RawClient(node.port(), WINDOW)) {
+            client.open(1, "Watch/Watch");
+            assertThat(create(client, KEY, 4).getCreated()).isTrue();
+
+            send(client, WatchRequest.newBuilder().setProgressRequest(WatchProgressRequest.getDefaultInstance()));
+
+            // The stream executes its requests in their order.
+            assertThat(create(client, KEY, 0).getCreated()).isTrue();
+            for (int i = 0; i < 2; i++) {
+                writer.kv().put(PutRequest.newBuilder().setKey(KEY.concat(KEY)).build());
+            }
+            assertThat(next(client).getHeader().getRevision()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void shouldKeepTheOtherWatchesWhenAKeyIsTooLong() throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder);
+                ApiClient writer = new ApiClient(node.port());
+                RawClient client = new RawClient(node.port(), WINDOW)) {
+            client.open(1, "Watch/Watch");
+            create(client, KEY, 0);
+
+            final WatchResponse refusal = create(client, ByteString.copyFrom(new byte[4097]), 0);
+
+            assertThat(refusal.getCancelReason()).endsWith("etcdserver: request is too large");
+            writer.kv().put(PutRequest.newBuilder().setKey(KEY).build());
+            assertThat(next(client).getEventsCount()).isOne();
         }
     }
 
@@ -107,6 +138,17 @@ final class WaitingClientsTest {
             assertThat(fields.getInt()).isEqualTo(7);
             assertThat(Http2Error.valueOf(fields.getInt())).isEqualTo(Http2Error.NO_ERROR);
         }
+    }
+
+    /** Asks for a watch, and returns the next answer. */
+    private WatchResponse create(final RawClient client, final ByteString key, final long startRevision)
+            throws IOException {
+        send(
+                client,
+                WatchRequest.newBuilder()
+                        .setCreateRequest(
+                                WatchCreateRequest.newBuilder().setKey(key).setStartRevision(startRevision)));
+        return next(client);
     }
 
     private static void send(final RawClient client, final WatchRequest.Builder request) throws IOException {
