@@ -19,6 +19,7 @@ import io.netty.handler.codec.http2.Http2Flags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -66,7 +67,8 @@ final class BadInputTest {
             assertThat(client.call(5, "KV/Put", RawClient.framed(0, -1))).startsWith("8 grpc: received message larger");
             assertThat(client.call(7, "KV/Put", RawClient.framed(0, 9, (byte) 10)))
                     .isEqualTo("13 unexpected EOF");
-            assertThat(client.call(9, "KV/Put", RawClient.framed(1, 0))).startsWith("12 grpc: compressed");
+            assertThat(client.call(9, "KV/Put", RawClient.framed(1, 0)))
+                    .isEqualTo("13 grpc: compressed flag set with identity or empty encoding");
             assertThat(client.call(11, "KV/Put", new byte[0])).isEqualTo("13 the call has no request");
             assertThat(client.call(13, "KV/Range", new byte[10])).isEqualTo("13 the call has more than one request");
             assertThat(client.call(15, "KV/%" + "x".repeat(300), READ))
@@ -75,6 +77,19 @@ final class BadInputTest {
             assertThat(client.result()).isEqualTo("415");
 
             assertThat(client.call(19, "KV/Range", READ)).isEqualTo("0");
+        }
+    }
+
+    @Test
+    void shouldEndOnlyTheCallWhenItsCompressedRequestIsBad() throws Exception {
+        final byte[] put = RawClient.gzip(PUT.toByteArray());
+        try (RawClient client = new RawClient(node.port(), WINDOW)) {
+            assertThat(putCompressed(client, 1, "gzip", RawClient.gzip(new byte[10 << 20])))
+                    .isEqualTo("8 grpc: received message larger than max (2097153 vs. 2097152)");
+            assertThat(putCompressed(client, 3, "gzip", Arrays.copyOf(put, put.length - 1)))
+                    .startsWith("13 grpc: failed to decompress");
+            assertThat(putCompressed(client, 5, "snappy", put)).startsWith("12 grpc: Decompressor is not installed");
+            assertThat(putCompressed(client, 7, "gzip", put)).isEqualTo("0");
         }
     }
 
@@ -168,6 +183,13 @@ final class BadInputTest {
                     })
                     .isInstanceOf(IOException.class);
         }
+    }
+
+    private static String putCompressed(
+            final RawClient client, final int streamId, final String encoding, final byte[] request) throws Exception {
+        client.open(streamId, "KV/Put", "application/grpc", "grpc-encoding", encoding);
+        client.send(DATA, Http2Flags.END_STREAM, streamId, RawClient.framed(1, request.length, request));
+        return client.result();
     }
 
     private static Http2Error errorAfter(final int type, final int flags, final int streamId, final byte... payload)

@@ -26,6 +26,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Random;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -79,6 +80,20 @@ final class GatewayTest {
             assertThat(all.getKvsList())
                     .extracting(found -> found.getKey().toStringUtf8())
                     .containsExactly("key-0", "key-1", "key-2");
+        }
+    }
+
+    @Test
+    void shouldAcceptRequestsThatAreCompressedWithGzip() {
+        final byte[] value = new byte[1_000_000];
+        new Random(1).nextBytes(value);
+        try (GatewayNode node = GatewayNode.start(folder);
+                ApiClient client = new ApiClient(node.port())) {
+            final KVGrpc.KVBlockingStub compressing = client.kv().withCompression("gzip");
+
+            compressing.put(put("key", ByteString.copyFrom(value)));
+
+            assertThat(compressing.range(range("key")).getKvs(0).getValue()).isEqualTo(ByteString.copyFrom(value));
         }
     }
 

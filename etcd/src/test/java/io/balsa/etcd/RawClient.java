@@ -13,11 +13,13 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2Headers;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.zip.GZIPOutputStream;
 
 /** A client of HTTP/2 that sends the frames that a test gives it, and reads only when the test says so. */
 final class RawClient implements AutoCloseable {
@@ -55,6 +57,14 @@ final class RawClient implements AutoCloseable {
                 .putInt(length)
                 .put(bytes)
                 .array();
+    }
+
+    static byte[] gzip(final byte[] bytes) throws IOException {
+        final ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
+            out.write(bytes);
+        }
+        return compressed.toByteArray();
     }
 
     void send(final byte[] bytes) throws IOException {

@@ -98,7 +98,7 @@ public final class GrpcStream {
         this.headers = headers;
         this.connection = connection;
         this.server = server;
-        requests = new MessageAssembler(server);
+        requests = new MessageAssembler(server, headers);
         room = server.answers;
     }
 

@@ -2,6 +2,7 @@ package io.balsa.etcd.grpc;
 
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http2.Http2Headers;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -16,28 +17,30 @@ final class MessageAssembler {
     private static final byte[] NOTHING = {};
 
     private final GrpcServer server;
+    private final Http2Headers headers;
     private long prefix;
     private int prefixBytes;
     private byte[] message = NOTHING;
     private int messageBytes;
 
     /**
-     * Memory that is counted for the latest request, if it did not come in one frame. It stays counted until the next request or the end of
+     * Memory that is counted for the latest request, if it is longer than one frame. It stays counted until the next request or the end of
      * the call, because the node keeps the request in memory until it answers. For calls that wait, see {@link #age}.
      */
     private int countedBytes;
 
     private int sweepsSinceComplete;
 
-    MessageAssembler(final GrpcServer server) {
+    MessageAssembler(final GrpcServer server, final Http2Headers headers) {
         this.server = server;
+        this.headers = headers;
     }
 
     /**
      * Takes bytes up to the end of a request.
      *
      * @return the request, or null if it needs more bytes
-     * @throws io.grpc.StatusRuntimeException if the request is too long or compressed, or there is no memory for it
+     * @throws io.grpc.StatusRuntimeException if the request is too long or cannot be decompressed, or there is no memory for it
      */
     byte @Nullable [] read(final ByteBuf data) {
         while (prefixBytes < PREFIX_LENGTH) {
@@ -46,7 +49,7 @@ final class MessageAssembler {
             }
             prefix = prefix << Byte.SIZE | data.readUnsignedByte();
             if (++prefixBytes == PREFIX_LENGTH) {
-                checkPrefix();
+                checkLength(Integer.toUnsignedLong((int) prefix));
                 count(0);
             }
         }
@@ -60,7 +63,7 @@ final class MessageAssembler {
         if (messageBytes < length) {
             return null;
         }
-        final byte[] whole = message;
+        final byte[] whole = prefix >>> Integer.SIZE == 0 ? message : decompress();
         sweepsSinceComplete = 0;
         forget();
         return whole;
@@ -97,14 +100,28 @@ final class MessageAssembler {
     /** Grows the buffer only as the bytes arrive, so that a client cannot use up the memory by sending only a length. */
     private void grow(final int capacity, final boolean isCounted) {
         if (isCounted) {
-            if (server.requests.isFull()) {
-                throw Status.RESOURCE_EXHAUSTED
-                        .withDescription("etcdserver: too many requests")
-                        .asRuntimeException();
-            }
-            count(capacity);
+            reserve(capacity);
         }
         message = Arrays.copyOf(message, capacity);
+    }
+
+    /** Returns the original of a compressed request. It has the same limits as a request that is not compressed. */
+    private byte[] decompress() {
+        final byte[] original = Compression.decompress(headers, message, server.maxMessageBytes + 1);
+        checkLength(original.length);
+        if (original.length > FrameWriter.MAX_PAYLOAD_BYTES) {
+            reserve(original.length);
+        }
+        return original;
+    }
+
+    private void reserve(final int bytes) {
+        if (server.requests.isFull()) {
+            throw Status.RESOURCE_EXHAUSTED
+                    .withDescription("etcdserver: too many requests")
+                    .asRuntimeException();
+        }
+        count(bytes);
     }
 
     private void count(final int bytes) {
@@ -114,15 +131,10 @@ final class MessageAssembler {
         }
     }
 
-    private void checkPrefix() {
-        if (prefix >>> Integer.SIZE != 0) {
-            throw Status.UNIMPLEMENTED
-                    .withDescription("grpc: compressed requests are not supported")
-                    .asRuntimeException();
-        }
-        if (prefix > server.maxMessageBytes) {
+    private void checkLength(final long length) {
+        if (length > server.maxMessageBytes) {
             throw Status.RESOURCE_EXHAUSTED
-                    .withDescription("grpc: received message larger than max (" + prefix + " vs. "
+                    .withDescription("grpc: received message larger than max (" + length + " vs. "
                             + server.maxMessageBytes + ")")
                     .asRuntimeException();
         }

@@ -9,6 +9,7 @@
  *     SendScheduler    which stream may send next
  *   GrpcStream         one call
  *     MessageAssembler its requests, from frames
+ *     Compression      requests with gzip
  *     GrpcTimeout      its deadline
  * </pre>
  *

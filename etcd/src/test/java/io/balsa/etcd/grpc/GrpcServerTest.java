@@ -15,16 +15,19 @@ import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2Headers;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** One connection without a socket. The test decides when time passes. */
 final class GrpcServerTest implements GrpcStream.Listener {
-    private static final int ROOM_BYTES = 10_000;
+    /** One byte more than fits into a frame. */
+    private static final int ROOM_BYTES = FrameWriter.MAX_PAYLOAD_BYTES + 1;
 
     private final List<GrpcStream> streams = new ArrayList<>();
     private final EmbeddedChannel channel = new EmbeddedChannel();
@@ -164,6 +167,22 @@ final class GrpcServerTest implements GrpcStream.Listener {
         sweepSixTimes();
         receiveLongRequest(open());
         assertThat(sent()).as("the node still has the put in memory").contains("too many requests");
+    }
+
+    @Test
+    void shouldCountTheMemoryOfRequestsAfterDecompression() throws Exception {
+        final ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
+            out.write(new byte[ROOM_BYTES]);
+        }
+        final byte[] request = ByteBufUtil.getBytes(
+                Unpooled.buffer().writeByte(1).writeInt(compressed.size()).writeBytes(compressed.toByteArray()));
+
+        receive(DATA, Http2Flags.END_STREAM, open("grpc-encoding", "gzip").id, request);
+        receive(DATA, Http2Flags.END_STREAM, open("grpc-encoding", "gzip").id, request);
+
+        assertThat(streams).extracting(GrpcStream::isCancelled).containsExactly(false, true);
+        assertThat(sent()).contains("too many requests");
     }
 
     @Override

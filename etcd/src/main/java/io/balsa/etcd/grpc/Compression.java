@@ -1,0 +1,43 @@
+package io.balsa.etcd.grpc;
+
+import io.grpc.Status;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.util.AsciiString;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.zip.GZIPInputStream;
+
+/** Decompresses requests. A client names its method in a header field; only gzip is supported. Answers are never compressed. */
+final class Compression {
+    private static final AsciiString NAME = AsciiString.cached("grpc-encoding");
+
+    private Compression() {}
+
+    /**
+     * Returns the original bytes of a request. It stops after the given number of bytes, because a short request can become very long.
+     *
+     * @throws io.grpc.StatusRuntimeException if the headers name no method or another one, or the request is damaged
+     */
+    static byte[] decompress(final Http2Headers headers, final byte[] request, final int mostBytes) {
+        final String method = headers.get(NAME, "identity").toString();
+        if (method.equals("identity")) {
+            throw Status.INTERNAL
+                    .withDescription("grpc: compressed flag set with identity or empty encoding")
+                    .asRuntimeException();
+        }
+        if (!method.equals("gzip")) {
+            throw Status.UNIMPLEMENTED
+                    .withDescription("grpc: Decompressor is not installed for grpc-encoding \"" + method + "\"")
+                    .asRuntimeException();
+        }
+        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(request))) {
+            return in.readNBytes(mostBytes);
+        } catch (final IOException e) {
+            throw Status.INTERNAL
+                    .withDescription("grpc: failed to decompress the received message: " + e)
+                    .withCause(e)
+                    .asRuntimeException();
+        }
+    }
+}
