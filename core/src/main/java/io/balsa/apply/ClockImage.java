@@ -81,11 +81,13 @@ final class ClockImage {
         if (count < 0 || (long) count * TIMER_LENGTH > source.remaining()) {
             throw new IllegalStateException("the snapshot does not contain valid timers: count=" + count);
         }
-        clock.restart(header.getLong(8, ORDER));
+        final long[] timers = new long[Math.multiplyExact(2, count)];
         final UnsafeBuffer timer = new UnsafeBuffer(new byte[TIMER_LENGTH]);
         for (int i = 0; i < count; i++) {
             source.read(timer, 0, TIMER_LENGTH);
-            clock.restore(timer.getLong(0, ORDER), timer.getLong(8, ORDER));
+            timers[2 * i] = timer.getLong(0, ORDER);
+            timers[2 * i + 1] = timer.getLong(8, ORDER);
         }
+        clock.restore(header.getLong(8, ORDER), timers);
     }
 }

@@ -59,20 +59,16 @@ final class ReplicatedClock implements Timers {
     }
 
     /**
-     * Sets the time from a snapshot, and removes all timers. The caller restores the snapshot's timers next. Without a clock in the
-     * snapshot, the time is 0.
+     * Sets the time and the timers from a snapshot. Without a clock in the snapshot, the time is 0.
+     *
+     * @param newTimers the id and the expiry of each timer
      */
-    void restart(final long newTimeMs) {
+    void restore(final long newTimeMs, final long[] newTimers) {
         if (newTimeMs != 0) {
             timed();
         }
         timeMs = newTimeMs;
-        timers.clear();
-    }
-
-    /** Adds a timer of a snapshot. */
-    void restore(final long timerId, final long expiryMs) {
-        timers.put(timerId, expiryMs);
+        timers.load(newTimeMs, newTimers);
     }
 
     /** Returns a time before which no timer expires, see {@link TimerQueue#nextExpiry}. */

@@ -136,7 +136,7 @@ final class SessionImage implements AutoCloseable {
             ClockImage.load(source, head, clock);
             read(source, head, HEADER_LENGTH);
         } else {
-            clock.restart(0);
+            clock.restore(0, new long[0]);
         }
         events.clear();
         if (EventImage.isIn(head)) {

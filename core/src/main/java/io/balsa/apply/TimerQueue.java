@@ -66,7 +66,7 @@ final class TimerQueue {
     /**
      * Adds a timer, or moves the one with this id.
      *
-     * @param expiry positive, and later than each time that was passed to {@link #tryExpire}
+     * @param expiry later than the last time that was passed to {@link #tryExpire} or {@link #load}
      */
     void put(final long id, final long expiry) {
         newIds[newCount] = id;
@@ -125,15 +125,25 @@ final class TimerQueue {
         return now;
     }
 
-    /** Removes all timers, and forgets the time. */
-    void clear() {
+    /**
+     * Replaces all timers. Some may have expired already, because a snapshot can be taken between two timers of the same time entry.
+     *
+     * @param timers as {@link #toArray} returns them
+     */
+    void load(final long time, final long[] timers) {
         index.clear();
         newCount = 0;
         nextExpiry = Timers.NOT_SCHEDULED;
         buckets.clear();
         due.clear();
-        now = 0;
-        cascadedAt = 0;
+        now = time;
+        for (int i = 1; i < timers.length; i += 2) {
+            now = Math.min(now, timers[i]);
+        }
+        cascadedAt = now;
+        for (int i = 0; i < timers.length; i += 2) {
+            put(timers[i], timers[i + 1]);
+        }
     }
 
     /** Returns the id and the expiry of each timer. The order of the timers can differ between replicas. */
@@ -189,15 +199,16 @@ final class TimerQueue {
 
     /** Cascades a share of the next bucket of each level, so that the bucket is empty when its time begins. */
     private void cascadeEarly() {
+        if (now == cascadedAt) {
+            return;
+        }
         final double elapsed = (double) (now - cascadedAt);
         cascadedAt = now;
         for (int level = 1; level < LEVELS; level++) {
             final long width = 1L << (level * LEVEL_BITS);
             final long left = width - 1 - (now & (width - 1));
             final int bucket = bucketAt(level, tick(level, now) + 1);
-            if (elapsed > 0) {
-                cascade(bucket, (int) Math.ceil(buckets.count(bucket) * (elapsed / (elapsed + (double) left))));
-            }
+            cascade(bucket, (int) Math.ceil(buckets.count(bucket) * (elapsed / (elapsed + (double) left))));
         }
     }
 

@@ -148,13 +148,8 @@ class TimerQueueTest {
             final long[] timers = queue.toArray();
             if (random.nextBoolean()) {
                 queue = new TimerQueue();
-            } else {
-                queue.clear();
             }
-            assertThat(queue.hash()).isZero();
-            for (int i = 0; i < timers.length; i += 2) {
-                queue.put(timers[i], timers[i + 1]);
-            }
+            queue.load(time, timers);
             assertThat(queue.hash()).isEqualTo(hash).isNotZero();
         }
 
