@@ -13,21 +13,24 @@ final class TlsFailure {
     private TlsFailure() {}
 
     static IOException explain(final SSLException failure) {
+        return new IOException("no TLS connection: " + reason(failure, "the certificate of the other side"), failure);
+    }
+
+    /** @param certificate how to name the certificate that was checked */
+    static String reason(final SSLException failure, final String certificate) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
-        final String reason;
         if (cause instanceof CertificateExpiredException) {
-            reason = "the certificate of the other side has expired: " + cause.getMessage();
-        } else if (cause instanceof CertificateNotYetValidException) {
-            reason = "the certificate of the other side is not valid yet: " + cause.getMessage() + "; check the clocks";
-        } else if (isUntrusted(cause)) {
-            reason = "the certificate of the other side is not from an authority in tls.authorities";
-        } else {
-            reason = explain(String.valueOf(cause.getMessage()));
+            return certificate + " has expired: " + cause.getMessage();
         }
-        return new IOException("no TLS connection: " + reason, failure);
+        if (cause instanceof CertificateNotYetValidException) {
+            return certificate + " is not valid yet: " + cause.getMessage() + "; check the clocks";
+        }
+        return isUntrusted(cause)
+                ? certificate + " is not from an authority in tls.authorities"
+                : explain(String.valueOf(cause.getMessage()));
     }
 
     /**

@@ -46,7 +46,7 @@ final class TlsTrial {
         } catch (final SSLException e) {
             throw new IOException(
                     "this process does not accept its own certificate, so others may reject it, too: reason="
-                            + TlsFailure.explain(e).getMessage(),
+                            + TlsFailure.reason(e, "it"),
                     e);
         }
     }

@@ -53,7 +53,7 @@ class RenewalTest {
         final TlsSockets node = start(first);
 
         assertThat(replace(node, early, "tls.certificate", "tls.key"))
-                .contains("previous ones stay in use", "not valid yet");
+                .contains("previous ones stay in use", "its own certificate", "reason=it is not valid yet");
     }
 
     @Test
