@@ -54,10 +54,7 @@ final class PemContexts implements Supplier<SSLContext> {
         try {
             final PemFiles.Content current = files.read();
             if (!isSame(current, content)) {
-                context = checked(current);
-                content = current;
-                reported = "";
-                LOGGER.log(Level.INFO, "certificates renewed: tls.certificate=" + files.certificate());
+                renew(current);
             }
         } catch (final IllegalArgumentException e) {
             final String reason = String.valueOf(e.getMessage());
@@ -68,11 +65,29 @@ final class PemContexts implements Supplier<SSLContext> {
         }
     }
 
-    /**
-     * Returns the context for new files. A change of only the authorities is never rejected, because it may withdraw the trust in a stolen key.
-     *
-     * @throws IllegalArgumentException if the new certificate does not work, and the previous one does
-     */
+    /** New authorities are used even if a new certificate is rejected, because they may withdraw the trust in a stolen key. */
+    private void renew(final PemFiles.Content current) {
+        try {
+            use(checked(current), current, "tls.certificate=" + files.certificate());
+            reported = "";
+        } catch (final IllegalArgumentException e) {
+            final PemFiles.Content mixed =
+                    new PemFiles.Content(content.certificate(), content.key(), current.authorities());
+            // A file that is both certificate and authority is rejected as a whole.
+            if (!isSame(mixed, content) && !files.authorities().equals(files.certificate())) {
+                use(files.context(mixed), mixed, "tls.authorities=" + files.authorities());
+            }
+            throw e;
+        }
+    }
+
+    private void use(final SSLContext newContext, final PemFiles.Content newContent, final String changed) {
+        context = newContext;
+        content = newContent;
+        LOGGER.log(Level.INFO, "certificates renewed: " + changed);
+    }
+
+    /** @throws IllegalArgumentException if the new certificate does not work, and the previous one does */
     private SSLContext checked(final PemFiles.Content current) {
         final SSLContext renewed = files.context(current);
         final String flaw = Arrays.equals(current.certificate(), content.certificate()) ? null : flaws.apply(renewed);

@@ -77,6 +77,16 @@ public final class TlsConfig {
     }
 
     /**
+     * Returns SSL contexts from PEM files, for a server with a protocol of its own. The supplier returns a new context after the files have
+     * changed, unless they are not usable or do not match each other. Any thread may call it.
+     *
+     * @throws IllegalArgumentException if a file cannot be read or has the wrong content; the message names it
+     */
+    public static Supplier<SSLContext> contextsOf(final Path certificate, final Path key, final Path authorities) {
+        return new PemContexts(new PemFiles(certificate, key, authorities));
+    }
+
+    /**
      * Reads the settings with the {@link #KEYS}. If they are missing, TLS is off.
      *
      * @throws IllegalArgumentException if a setting is missing or wrong; the message names it

@@ -82,6 +82,15 @@ class RenewalTest {
         assertThat(replace(node, next, "tls.authorities")).contains("certificates renewed");
     }
 
+    @Test
+    void shouldUseNewAuthoritiesWhileANewCertificateIsRejected() throws IOException {
+        final TlsConfig next = new TestAuthority(issued.resolve("next")).node(TlsMode.REQUIRED, 7, 1);
+        final TlsSockets node = start(first);
+        assertThat(replace(node, ofOtherNode, "tls.certificate", "tls.key")).contains("previous ones stay in use");
+
+        assertThat(replace(node, next, "tls.authorities")).contains("certificates renewed", "tls.authorities=");
+    }
+
     private TlsSockets start(final TlsConfig files) throws IOException {
         copy(files, "tls.certificate", "tls.key", "tls.authorities");
         final TlsConfig config = TlsConfig.ofFiles(

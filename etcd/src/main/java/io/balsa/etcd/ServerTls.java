@@ -1,21 +1,17 @@
 package io.balsa.etcd;
 
+import io.balsa.tls.TlsConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
-import java.io.File;
-import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
-import javax.net.ssl.SSLException;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,27 +21,28 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread.
  */
 final class ServerTls {
-    private static final Logger LOGGER = System.getLogger("io.balsa.tls");
     private static final String CERTIFICATE = EtcdSettings.PREFIX + "tls.certificate";
     private static final String KEY = EtcdSettings.PREFIX + "tls.key";
     private static final String AUTHORITIES = EtcdSettings.PREFIX + "tls.authorities";
 
     static final List<String> KEYS = List.of(CERTIFICATE, KEY, AUTHORITIES);
 
-    private final File certificate;
-    private final File key;
-    private final @Nullable File authorities;
-    /** The bytes of the files at the last attempt to use them. */
-    private List<ByteBuffer> content;
+    /** The first protocol that the client offers is used. Clients of gRPC offer only HTTP/2. */
+    private static final ApplicationProtocolConfig PROTOCOLS = new ApplicationProtocolConfig(
+            ApplicationProtocolConfig.Protocol.ALPN,
+            ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+            ApplicationProtocolNames.HTTP_1_1,
+            ApplicationProtocolNames.HTTP_2);
 
-    private SslContext context;
+    private final Supplier<SSLContext> contexts;
+    private final ClientAuth clientAuth;
+    private JdkSslContext context;
 
-    private ServerTls(final File certificate, final File key, final @Nullable File authorities) {
-        this.certificate = certificate;
-        this.key = key;
-        this.authorities = authorities;
-        content = read();
-        context = build();
+    private ServerTls(final Supplier<SSLContext> contexts, final ClientAuth clientAuth) {
+        this.contexts = contexts;
+        this.clientAuth = clientAuth;
+        context = forNetty(contexts.get(), clientAuth);
     }
 
     /**
@@ -58,70 +55,40 @@ final class ServerTls {
         if (KEYS.stream().noneMatch(properties::containsKey)) {
             return null;
         }
-        return new ServerTls(
-                file(properties, CERTIFICATE),
-                file(properties, KEY),
-                properties.containsKey(AUTHORITIES) ? file(properties, AUTHORITIES) : null);
+        final Path certificate = file(properties, CERTIFICATE);
+        final Path key = file(properties, KEY);
+        final boolean checksClients = properties.containsKey(AUTHORITIES);
+        // Without authorities, no client is asked for a certificate. Then it does not matter which one is trusted.
+        final Path authorities = checksClients ? file(properties, AUTHORITIES) : certificate;
+        try {
+            return new ServerTls(
+                    TlsConfig.contextsOf(certificate, key, authorities),
+                    checksClients ? ClientAuth.REQUIRE : ClientAuth.NONE);
+        } catch (final IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "the files in " + EtcdSettings.PREFIX + "tls.* are not usable: " + e.getMessage(), e);
+        }
     }
 
-    /** Returns the context for a new connection. Reads the files each time, which costs less than the handshake. */
+    /** Returns the context for a new connection. */
     synchronized SslContext context() {
-        final List<ByteBuffer> current = read();
-        if (!current.equals(content)) {
-            content = current;
-            try {
-                context = build();
-                LOGGER.log(Level.INFO, "certificates renewed: " + CERTIFICATE + "=" + certificate);
-            } catch (final IllegalArgumentException e) {
-                LOGGER.log(Level.WARNING, "the previous certificates stay in use: " + e.getMessage());
-            }
+        final SSLContext current = contexts.get();
+        if (!current.equals(context.context())) {
+            context = forNetty(current, clientAuth);
         }
         return context;
     }
 
-    /** Returns the bytes of the files, up to the first one that cannot be read. */
-    private List<ByteBuffer> read() {
-        final List<ByteBuffer> bytes = new ArrayList<>();
-        try {
-            for (final File file :
-                    authorities == null ? List.of(certificate, key) : List.of(certificate, key, authorities)) {
-                bytes.add(ByteBuffer.wrap(Files.readAllBytes(file.toPath())));
-            }
-            return bytes;
-        } catch (final IOException e) {
-            // The attempt to use the file reports the reason.
-            return bytes;
-        }
+    private static JdkSslContext forNetty(final SSLContext context, final ClientAuth clientAuth) {
+        return new JdkSslContext(
+                context, false, null, IdentityCipherSuiteFilter.INSTANCE, PROTOCOLS, clientAuth, null, false);
     }
 
-    private SslContext build() {
-        try {
-            final SslContextBuilder builder = SslContextBuilder.forServer(certificate, key)
-                    .sslProvider(SslProvider.JDK)
-                    .applicationProtocolConfig(new ApplicationProtocolConfig(
-                            ApplicationProtocolConfig.Protocol.ALPN,
-                            ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                            ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-                            // The first protocol that the client offers is used. Clients of gRPC offer only HTTP/2.
-                            ApplicationProtocolNames.HTTP_1_1,
-                            ApplicationProtocolNames.HTTP_2));
-            if (authorities != null) {
-                builder.trustManager(authorities).clientAuth(ClientAuth.REQUIRE);
-            }
-            return builder.build();
-        } catch (final SSLException | IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "the certificate for clients of etcd is not usable: " + CERTIFICATE + "=" + certificate + ", " + KEY
-                            + "=" + key + ", cause=" + e.getMessage() + "; use PEM files",
-                    e);
-        }
-    }
-
-    private static File file(final Properties properties, final String key) {
+    private static Path file(final Properties properties, final String key) {
         final String path = properties.getProperty(key, "").strip();
         if (path.isEmpty()) {
             throw new IllegalArgumentException("setting missing: " + key + "; it names a PEM file");
         }
-        return new File(path);
+        return Path.of(path);
     }
 }

@@ -17,8 +17,13 @@ import io.netty.handler.ssl.SslContextBuilder;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import javax.net.ssl.SSLException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +33,19 @@ final class ServerTlsTest {
 
     @TempDir
     private Path folder;
+
+    private final Logger logger = Logger.getLogger("io.balsa.tls");
+    private final List<String> logged = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void captureLog() {
+        logger.setFilter(line -> logged.add(line.getMessage()));
+    }
+
+    @AfterEach
+    void releaseLog() {
+        logger.setFilter(null);
+    }
 
     @Test
     void shouldOnlyServeClientsWithACertificate() throws Exception {
@@ -61,11 +79,35 @@ final class ServerTlsTest {
 
         try (GatewayNode node = GatewayNode.start(folder, settings)) {
             Files.writeString(certificate, "-----BEGIN");
-            assertThat(range(node, context(first)).getCount()).isZero();
+            connectUntilLogged(node, first, "tls.certificate=" + certificate);
 
             Files.write(certificate, Files.readAllBytes(Path.of(second.getProperty("tls.certificate"))));
+            connectUntilLogged(node, first, "does not fit the certificate");
+
             Files.write(key, Files.readAllBytes(Path.of(second.getProperty("tls.key"))));
-            assertThat(range(node, context(second)).getCount()).isZero();
+            while (!isLogged("certificates renewed")) {
+                isServed(node, second);
+            }
+            assertThat(isServed(node, second)).isTrue();
+        }
+    }
+
+    /** Each connection must succeed with the previous certificate, also the one that makes the node read the files. */
+    private void connectUntilLogged(final GatewayNode node, final Properties previous, final String text) {
+        do {
+            assertThat(isServed(node, previous)).isTrue();
+        } while (!isLogged(text));
+    }
+
+    private boolean isLogged(final String text) {
+        return logged.stream().anyMatch(line -> line.contains(text));
+    }
+
+    private static boolean isServed(final GatewayNode node, final Properties client) {
+        try {
+            return range(node, context(client)).getCount() == 0;
+        } catch (final SSLException | StatusRuntimeException e) {
+            return false;
         }
     }
 
