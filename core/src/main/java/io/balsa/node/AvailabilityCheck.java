@@ -3,6 +3,7 @@ package io.balsa.node;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.Raft;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Checks at each tick which requests this node can serve, and whether another node should lead.
@@ -48,16 +49,11 @@ final class AvailabilityCheck {
         impairedLeader = new ImpairedLeader(
                 config.nodeId(),
                 2 * config.getInt(NodeSetting.ELECTION_TICKS),
-                config.getInt(NodeSetting.LEADER_PREFERRED) == config.nodeId());
+                IntStream.of(config.preferredLeaders()).anyMatch(nodeId -> nodeId == config.nodeId()));
         stuckCommits = new StuckCommits(config.nodeId(), stallTicks, config.getInt(NodeSetting.ELECTION_TICKS));
         missingLeader = new MissingLeader(config.nodeId(), leaderWaitTicks(config), isConnected);
         this.firstElection = firstElection;
-        preferredLeader = new PreferredLeader(
-                config.nodeId(),
-                config.getInt(NodeSetting.LEADER_PREFERRED),
-                config.getInt(NodeSetting.ELECTION_TICKS),
-                stallTicks,
-                isConnected);
+        preferredLeader = new PreferredLeader(config, stallTicks, isConnected);
     }
 
     /** Returns the maximum number of ticks that a healthy cluster needs to elect a leader that can commit. */

@@ -11,7 +11,7 @@ import io.balsa.consensus.membership.Membership;
  * it has all entries. If the disk is full and the leadership returns to this node, the node stays leader for some minutes. So if all disks
  * are full, there are only a few elections. When other nodes have space again, one of them becomes leader.
  *
- * <p>The preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So that node
+ * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So that node
  * first keeps the leadership only briefly, and longer each time it returns.
  *
  * <p>Threading: the consensus duty cycle.
@@ -37,7 +37,7 @@ final class ImpairedLeader {
      * Creates the check.
      *
      * @param ticksBetween number of ticks after which a request to another node counts as failed
-     * @param isPreferred whether this node is the preferred leader
+     * @param isPreferred whether this node is a preferred leader
      */
     ImpairedLeader(final int nodeId, final int ticksBetween, final boolean isPreferred) {
         this.nodeId = nodeId;

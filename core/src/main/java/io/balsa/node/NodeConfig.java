@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>They can be read from properties or set with a {@link Builder}. The keys are {@code cluster.id}, {@code node.id}, {@code members},
  * {@code first.members}, {@code advertise}, {@code bind}, {@code data.dir}, {@code archive.dir}, {@code sync.policy},
- * {@code threading.mode}, and those of {@link TlsConfig} and {@link NodeSetting}. An unknown key is an error, because a misspelled setting would have no effect.
+ * {@code threading.mode}, {@code leader.preferred}, and those of {@link TlsConfig} and {@link NodeSetting}. An unknown key is an error, because a
+ * misspelled setting would have no effect.
  *
  * <p>Threading: immutable.
  */
@@ -36,12 +37,14 @@ public final class NodeConfig {
             "data.dir",
             "archive.dir",
             "sync.policy",
-            "threading.mode");
+            "threading.mode",
+            "leader.preferred");
 
     private final long clusterId;
     private final int nodeId;
     private final List<Member> members;
     private final int[] firstMembers;
+    private final int[] preferredLeaders;
     private final boolean isAdvertised;
     private final @Nullable Member bound;
     private final Path dataDirectory;
@@ -62,6 +65,7 @@ public final class NodeConfig {
                 .distinct()
                 .sorted()
                 .toArray();
+        preferredLeaders = builder.preferredLeaders;
         dataDirectory = required("data.dir", builder.dataDirectory);
         archiveDirectory = builder.archiveDirectory;
         syncPolicy = builder.syncPolicy;
@@ -134,6 +138,11 @@ public final class NodeConfig {
      */
     public int[] firstMembers() {
         return firstMembers.clone();
+    }
+
+    /** Returns the ids of the nodes that should lead, the highest priority first. All other nodes have the lowest priority. */
+    public int[] preferredLeaders() {
+        return preferredLeaders.clone();
     }
 
     /**
@@ -218,9 +227,10 @@ public final class NodeConfig {
         properties.setProperty("cluster.id", Long.toString(clusterId));
         properties.setProperty("node.id", Integer.toString(nodeId));
         properties.setProperty("members", members.stream().map(Member::toString).collect(Collectors.joining(",")));
-        properties.setProperty(
-                "first.members",
-                Arrays.stream(firstMembers).mapToObj(Integer::toString).collect(Collectors.joining(",")));
+        properties.setProperty("first.members", SettingText.of(firstMembers));
+        if (preferredLeaders.length > 0) {
+            properties.setProperty("leader.preferred", SettingText.of(preferredLeaders));
+        }
         if (isAdvertised) {
             properties.setProperty("advertise", self().address());
         }
@@ -315,6 +325,7 @@ public final class NodeConfig {
         private int nodeId;
         private final List<Member> members = new ArrayList<>();
         private int[] firstMembers = {};
+        private int[] preferredLeaders = {};
         private String advertise = "";
         private String bind = "";
         private @Nullable Path dataDirectory;
@@ -352,6 +363,12 @@ public final class NodeConfig {
          */
         public Builder firstMembers(final int... nodeIds) {
             firstMembers = nodeIds.clone();
+            return this;
+        }
+
+        /** Sets the nodes that should lead, the highest priority first. Use the same list on all nodes. */
+        public Builder preferredLeaders(final int... nodeIds) {
+            preferredLeaders = SettingText.distinctIds("leader.preferred", nodeIds);
             return this;
         }
 
@@ -446,6 +463,7 @@ public final class NodeConfig {
                     }
                 }
                 case "first.members" -> firstMembers = SettingText.ids(key, value);
+                case "leader.preferred" -> preferredLeaders(SettingText.optionalIds(key, value));
                 case "advertise" -> advertise = value;
                 case "bind" -> bind = value;
                 case "data.dir" -> dataDirectory = SettingText.directory(key, value);

@@ -17,11 +17,6 @@ public enum NodeSetting {
     /** Number of ticks between two heartbeats. Must be below {@link #ELECTION_TICKS}. */
     HEARTBEAT_TICKS("heartbeat.ticks", 8, 1, 100_000, "ticks between a leader's heartbeats"),
     /**
-     * Id of the preferred leader. That node becomes leader some seconds after it is connected and has the whole log. The setting should be
-     * the same on all nodes. 0: leadership stays where it is.
-     */
-    LEADER_PREFERRED("leader.preferred", 0, 0, Integer.MAX_VALUE, "id of the node that should be leader, 0 for none"),
-    /**
      * Number of this node's zone. Nodes that may be lost together, such as those in one data centre, get the same number. It matters only
      * while commits need two zones, see {@link io.balsa.consensus.membership.MembershipChange#twoZones}. 0: the node belongs to no zone.
      */

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the values of settings. A bad value causes an {@link IllegalArgumentException} that names the key. */
@@ -75,6 +76,25 @@ final class SettingText {
         return Stream.of(value.split(",", -1))
                 .mapToInt(id -> id(key, id.trim()))
                 .toArray();
+    }
+
+    /** Like {@link #ids}, but an empty text or a single 0 means no node. */
+    static int[] optionalIds(final String key, final String value) {
+        return value.isEmpty() || value.equals("0") ? new int[0] : ids(key, value);
+    }
+
+    /** Returns the text that {@link #ids} reads. */
+    static String of(final int[] ids) {
+        return Arrays.stream(ids).mapToObj(Integer::toString).collect(Collectors.joining(","));
+    }
+
+    /** Checks that a list contains only node ids, and each of them once. Returns a copy. */
+    static int[] distinctIds(final String key, final int[] ids) {
+        if (Arrays.stream(ids).filter(id -> id > 0).distinct().count() != ids.length) {
+            throw new IllegalArgumentException(
+                    "not a list of different nodes: " + key + "=" + of(ids) + "; name each node once, ids begin at 1");
+        }
+        return ids.clone();
     }
 
     static int id(final String key, final String value) {

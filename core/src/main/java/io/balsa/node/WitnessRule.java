@@ -58,7 +58,6 @@ final class WitnessRule {
                             + "; start the cluster with only the full nodes in first.members, then add the witness with another id");
         }
         refuseIf(config.archiveDirectory() != null, "archive.dir", "it has no data");
-        refuseIf(config.getInt(NodeSetting.LEADER_PREFERRED) == config.nodeId(), "leader.preferred", "it never leads");
         refuseIf(
                 !PartSettings.versions(config).contain(ProtocolVersions.WITNESSES),
                 "peer.version",

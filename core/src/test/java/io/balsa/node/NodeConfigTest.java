@@ -255,6 +255,23 @@ class NodeConfigTest {
     }
 
     @Test
+    void shouldKeepTheOrderOfThePreferredLeaders() {
+        final Properties properties = with("leader.preferred", "3, 1").toProperties();
+
+        assertThat(NodeConfig.fromProperties(properties).preferredLeaders()).containsExactly(3, 1);
+        assertThat(with("leader.preferred", "").preferredLeaders()).isEmpty();
+        assertThat(with("leader.preferred", "0").preferredLeaders()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0,1", "1,2,1", "1 2", "-1", "first"})
+    void shouldRejectPreferredLeadersThatAreNotDifferentNodes(final String value) {
+        assertThatThrownBy(() -> with("leader.preferred", value))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("leader.preferred=" + value + ";");
+    }
+
+    @Test
     void shouldRejectMinutesInAnotherUnit() {
         assertThatThrownBy(() -> with("connection.idle.ms", "5m"))
                 .hasMessageContaining("m does not mean minutes here: connection.idle.ms=5m");

@@ -121,7 +121,7 @@ class NodeFullDiskTest {
                         3,
                         ThreadingMode.INVOKER,
                         config -> config.set(NodeSetting.SEGMENT_BYTES, SEGMENT_BYTES)
-                                .set(NodeSetting.LEADER_PREFERRED, 2)
+                                .preferredLeaders(2)
                                 .set(NodeSetting.TICK_MS, 1)
                                 .set(NodeSetting.ELECTION_TICKS, 10)
                                 .set(NodeSetting.HEARTBEAT_TICKS, 2),

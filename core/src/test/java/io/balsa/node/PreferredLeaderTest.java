@@ -2,20 +2,25 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.SimDisk;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The preferred node gets the leadership whenever possible. If it cannot keep the leadership, it does not get it again and again. */
+/** The node with the highest priority gets the leadership whenever possible. If it cannot keep the leadership, it does not get it again and again. */
 class PreferredLeaderTest {
     private static final int PREFERRED_ID = 2;
 
-    private final SteppedCluster cluster =
-            new SteppedCluster(config -> config.set(NodeSetting.LEADER_PREFERRED, PREFERRED_ID));
+    private final SteppedCluster cluster = new SteppedCluster(config -> config.preferredLeaders(PREFERRED_ID));
 
     @AfterEach
     void close() {
@@ -33,6 +38,48 @@ class PreferredLeaderTest {
         awaitPreferred();
     }
 
+    /** The successor has been connected for long, so it need not wait like a node that returns. */
+    @ParameterizedTest
+    @CsvSource({"1, 3", "3, 1"})
+    void shouldLetTheNextPriorityLeadSoonAfterTheLeaderFails(final int nextId, final int lastId) {
+        restartAll(nodeId -> new int[] {PREFERRED_ID, nextId});
+        awaitPreferred();
+        final int stepsPerTimeout = stepsPerElectionTimeout();
+        steps(20 * stepsPerTimeout);
+
+        cluster.cutOff(PREFERRED_ID, true);
+        // The last node wins the election, because the next one starts none.
+        cluster.node(nextId).parts().raft().configure(patient(nextId));
+        cluster.await(() -> leaderId() == lastId);
+        steps(2 * stepsPerTimeout);
+
+        assertThat(leaderId()).isEqualTo(nextId);
+        cluster.cutOff(PREFERRED_ID, false);
+        awaitPreferred();
+    }
+
+    @Test
+    void shouldSkipAPriorityThatIsNotAVoter() {
+        restartAll(nodeId -> new int[] {9, PREFERRED_ID, 3});
+        cluster.change(MembershipChange.of(Operation.REMOVE, PREFERRED_ID));
+        cluster.change(MembershipChange.of(Operation.ADD_LEARNER, PREFERRED_ID));
+        cluster.lead(1);
+
+        cluster.await(() -> leaderId() == 3);
+    }
+
+    @Test
+    void shouldChangeTheLeaderRarelyWhenTheNodesPreferEachOther() {
+        restartAll(nodeId -> new int[] {nodeId % SteppedCluster.SIZE + 1});
+        cluster.await(() -> leaderId() != 0);
+        final long firstTerm = cluster.node(1).status().term();
+
+        steps(400 * stepsPerElectionTimeout());
+
+        assertThat(cluster.node(1).status().term() - firstTerm).isBetween(3L, 12L);
+        cluster.open();
+    }
+
     /** Under load, the preferred node lacks some entries whenever its process pauses or a sync is slow. */
     @Test
     void shouldLeadAgainUnderLoadInSpiteOfShortPauses(@TempDir final Path directory) {
@@ -40,7 +87,7 @@ class PreferredLeaderTest {
                         directory,
                         3,
                         ThreadingMode.INVOKER,
-                        config -> config.set(NodeSetting.LEADER_PREFERRED, PREFERRED_ID)
+                        config -> config.preferredLeaders(PREFERRED_ID)
                                 .set(NodeSetting.TICK_MS, 1)
                                 .set(NodeSetting.ELECTION_TICKS, 10)
                                 .set(NodeSetting.HEARTBEAT_TICKS, 2),
@@ -81,7 +128,7 @@ class PreferredLeaderTest {
     /** Its disk may hang again and again. A leader notices this only after {@code sync.stall.ms}, even if elections are fast. */
     @Test
     void shouldAskRarelyWhenThePreferredNodeLosesTheLeadershipAfterSomeSeconds() {
-        try (SteppedCluster fast = new SteppedCluster(config -> config.set(NodeSetting.LEADER_PREFERRED, PREFERRED_ID)
+        try (SteppedCluster fast = new SteppedCluster(config -> config.preferredLeaders(PREFERRED_ID)
                 .set(NodeSetting.ELECTION_TICKS, 10)
                 .set(NodeSetting.HEARTBEAT_TICKS, 2))) {
             final int stepsUntilStall = 10_400;
@@ -97,6 +144,31 @@ class PreferredLeaderTest {
             }
 
             assertThat(returns).isBetween(2, 6);
+        }
+    }
+
+    private void restartAll(final IntFunction<int[]> listOf) {
+        for (int nodeId = 1; nodeId <= SteppedCluster.SIZE; nodeId++) {
+            final int[] list = listOf.apply(nodeId);
+            cluster.stop(nodeId);
+            cluster.start(nodeId, config -> config.preferredLeaders(list));
+        }
+    }
+
+    private RaftConfig patient(final int nodeId) {
+        final RaftConfig config = cluster.node(nodeId).parts().raft().status().config();
+        return config.toBuilder()
+                .ticks(config.electionTicks(), 1 << 30, config.heartbeatTicks())
+                .build();
+    }
+
+    private int stepsPerElectionTimeout() {
+        return (int) (PartSettings.electionTimeoutNs(cluster.node(1).config()) / SteppedCluster.NS_PER_CYCLE);
+    }
+
+    private void steps(final int count) {
+        for (int step = 0; step < count; step++) {
+            cluster.step();
         }
     }
 

@@ -78,7 +78,8 @@ class SettingChangeTest {
     }
 
     /**
-     * Identity, addresses and encryption do not affect the data, threads only divide the work, and the archive only reads. Each other setting has a test here.
+     * Identity, addresses, priorities and encryption do not affect the data, threads only divide the work, and the archive only reads. Each
+     * other setting has a test here.
      */
     @Test
     void shouldHaveATestForEachSetting() {
@@ -98,6 +99,7 @@ class SettingChangeTest {
                         "data.dir",
                         "archive.dir",
                         "threading.mode",
+                        "leader.preferred",
                         "sync.policy",
                         "tls.mode",
                         "tls.certificate",

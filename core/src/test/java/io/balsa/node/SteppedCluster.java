@@ -48,8 +48,8 @@ import org.jspecify.annotations.Nullable;
 /** Three nodes without sockets and files. A test runs them step by step, and a client writes to their rings like a gateway. */
 final class SteppedCluster implements AutoCloseable {
     static final int SIZE = 3;
+    static final long NS_PER_CYCLE = 500_000;
 
-    private static final long NS_PER_CYCLE = 500_000;
     private static final int MAX_CYCLES = 1_000_000;
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
     private static final int COMMANDS = 12;

@@ -203,12 +203,22 @@ class WitnessNodeTest {
     }
 
     @Test
+    void shouldSkipAWitnessAmongThePreferredLeaders() {
+        final Consumer<NodeConfig.Builder> priorities = config -> config.preferredLeaders(3, 2);
+        cluster.change(ADD);
+        restart(3, WITNESS.andThen(priorities));
+        restart(1, priorities);
+        cluster.lead(1);
+
+        cluster.await(() -> cluster.node(3).status().leaderId() == 2);
+    }
+
+    @Test
     void shouldRejectSettingsThatAWitnessCannotHave() {
         cluster.stop(3);
 
         assertRejected(config -> config.firstMembers(1, 2, 3), "a witness cannot be one of the first members");
         assertRejected(config -> config.archiveDirectory(Path.of("/archive")), "key=archive.dir");
-        assertRejected(config -> config.set(NodeSetting.LEADER_PREFERRED, 3), "key=leader.preferred");
         assertRejected(config -> config.set(NodeSetting.PEER_VERSION, ProtocolVersions.ZONES), "key=peer.version");
     }
 

@@ -290,7 +290,7 @@ final class FaultPlan {
         return readsInAllModes;
     }
 
-    /** Returns whether the first node should be leader. */
+    /** Returns whether the nodes have priorities as leaders. */
     boolean prefersALeader() {
         return prefersALeader;
     }

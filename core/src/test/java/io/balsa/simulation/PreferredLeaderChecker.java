@@ -1,10 +1,10 @@
 package io.balsa.simulation;
 
-import io.balsa.node.SteppedNode;
+import java.util.stream.IntStream;
 
 /**
- * In a healthy cluster, the preferred node gets the leadership. The check follows a restart of all nodes, which ends the long pauses that
- * they make after failed attempts.
+ * In a healthy cluster, the running voter with the highest priority leads: before the best node fails, while it is down, and after it has
+ * returned. The check follows a restart of all nodes, which ends the long pauses that they make after failed attempts.
  */
 final class PreferredLeaderChecker {
     static final String PROPERTY = "the preferred node leads";
@@ -12,25 +12,43 @@ final class PreferredLeaderChecker {
     /** Longer than the pauses before the first three attempts. */
     private static final long BOUND_NS = 60_000_000_000L;
 
-    private PreferredLeaderChecker() {}
+    private final SimCluster cluster;
+    private final int[] preferredIds;
 
-    /** Advances the time until the preferred node leads. Does nothing if there is none, or if it is not a voter. */
-    static void check(final SimCluster cluster) {
-        final long endNs = cluster.scheduler().nowNs() + BOUND_NS;
-        while (cluster.settings().hasPreferredLeader() && !isSettled(cluster)) {
-            if (cluster.scheduler().nowNs() >= endNs) {
-                throw new SimViolation(PROPERTY, "another node stays leader:" + LivenessChecker.describe(cluster));
-            }
-            cluster.scheduler().runUntil(cluster.scheduler().nowNs() + STEP_NS);
+    PreferredLeaderChecker(final SimCluster cluster, final Priorities priorities) {
+        this.cluster = cluster;
+        preferredIds = priorities.common();
+    }
+
+    /** Advances the time through all three phases. Does nothing if the nodes have different lists. */
+    void run() {
+        if (preferredIds.length == 0) {
+            return;
+        }
+        final SimMachine best = awaitBest(0);
+        if (cluster.settings().nodeCount() >= 3) {
+            best.retire();
+            awaitBest(best.nodeId());
+            best.comeBack();
+            awaitBest(0);
         }
     }
 
-    private static boolean isSettled(final SimCluster cluster) {
-        final int preferredId = cluster.settings().preferredId();
-        final SimMachine leader = cluster.leader();
-        final SteppedNode node = leader == null ? null : leader.node();
-        return leader != null
-                && node != null
-                && (leader.nodeId() == preferredId || !node.raft().membership().isVoter(preferredId));
+    /** Returns the leader when no node with a higher priority runs. All nodes are voters. */
+    private SimMachine awaitBest(final int downId) {
+        final int bestId = IntStream.of(preferredIds)
+                .filter(nodeId ->
+                        nodeId != downId && nodeId <= cluster.settings().nodeCount())
+                .findFirst()
+                .orElse(0);
+        final long endNs = cluster.scheduler().nowNs() + BOUND_NS;
+        while (cluster.scheduler().nowNs() < endNs) {
+            cluster.scheduler().runUntil(cluster.scheduler().nowNs() + STEP_NS);
+            final SimMachine leader = cluster.leader();
+            if (leader != null && leader.nodeId() != downId && (bestId == 0 || leader.nodeId() == bestId)) {
+                return leader;
+            }
+        }
+        throw new SimViolation(PROPERTY, "node=" + bestId + " does not lead:" + LivenessChecker.describe(cluster));
     }
 }

@@ -167,9 +167,9 @@ final class SimCluster {
         machines.forEach(SimMachine::configure);
     }
 
-    /** The first node should be leader. */
-    void preferALeader() {
-        settings.preferALeader();
+    /** The nodes get lists of preferred leaders. */
+    void usePriorities(final Priorities priorities) {
+        settings.usePriorities(priorities);
         machines.forEach(SimMachine::configure);
     }
 

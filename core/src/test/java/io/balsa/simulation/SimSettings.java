@@ -97,7 +97,7 @@ final class SimSettings {
 
     private boolean hasListeners;
     private boolean hasReadModes;
-    private int preferredId;
+    private @Nullable Priorities priorities;
     private boolean hasZones;
     private boolean hasWitnesses;
     private boolean isOld;
@@ -316,19 +316,13 @@ final class SimSettings {
         return hasListeners;
     }
 
-    /** The first node should be leader. */
-    void preferALeader() {
-        preferredId = 1;
+    void usePriorities(final Priorities lists) {
+        priorities = lists;
     }
 
     /** Returns whether the leader may change without a fault. */
     boolean hasPreferredLeader() {
-        return preferredId != 0;
-    }
-
-    /** Returns the id of the node that should be leader, 0 for none. */
-    int preferredId() {
-        return preferredId;
+        return priorities != null;
     }
 
     void useZones() {
@@ -451,7 +445,7 @@ final class SimSettings {
                         NodeSetting.ELECTION_TICKS,
                         hasListeners ? LEAST_ELECTION_TICKS : random.between(LEAST_ELECTION_TICKS, 25))
                 .set(NodeSetting.HEARTBEAT_TICKS, random.between(3, 5))
-                .set(NodeSetting.LEADER_PREFERRED, preferredId)
+                .preferredLeaders(priorities == null ? new int[0] : priorities.next())
                 .set(NodeSetting.ZONE, zoneOf(nodeId))
                 .set(NodeSetting.WITNESS, isWitness(nodeId) ? 1 : 0)
                 .set(NodeSetting.PEER_QUEUE_BYTES, 64 << 10)

@@ -30,6 +30,7 @@ final class Simulation {
     private final boolean isUpgrade;
     private final @Nullable ZoneOperator zoneOperator;
     private final @Nullable WitnessOperator witnessOperator;
+    private final @Nullable Priorities priorities;
 
     /**
      * Prepares a run.
@@ -63,8 +64,9 @@ final class Simulation {
         if (isUpgrade) {
             cluster.beginUpgrade();
         }
-        if (plan.prefersALeader()) {
-            cluster.preferALeader();
+        priorities = plan.prefersALeader() ? new Priorities(nodeCount, cluster.random("priorities", 0)) : null;
+        if (priorities != null) {
+            cluster.usePriorities(priorities);
         }
         if (plan.hasSmallDisks()) {
             cluster.useSmallDisks();
@@ -165,7 +167,9 @@ final class Simulation {
                 liveness.agree();
             }
             new RestartChecker(cluster, liveness).run();
-            PreferredLeaderChecker.check(cluster);
+            if (priorities != null) {
+                new PreferredLeaderChecker(cluster, priorities).run();
+            }
             cluster.actingLeader().check();
             LinearizabilityChecker.check(cluster.history().operations());
             noteStates();

@@ -1,6 +1,7 @@
 package io.balsa.kv.tools;
 
 import io.balsa.client.StatusReport;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +36,11 @@ public abstract sealed class ClusterFolder implements AutoCloseable permits Clus
      */
     static Optional<ClusterFolder> in(final Path folder) {
         return ClusterProcesses.findWhole(folder).map(ClusterFolder.class::cast).or(() -> JoinedNode.find(folder));
+    }
+
+    /** Returns whether a folder describes a cluster or a node, without reading the description. */
+    static boolean existsIn(final Path folder) {
+        return Files.exists(folder.resolve(ClusterProcesses.FILE)) || Files.exists(folder.resolve(JoinedNode.FILE));
     }
 
     /** Returns the folder of a node in the folder of a cluster. */

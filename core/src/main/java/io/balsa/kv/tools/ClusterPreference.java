@@ -1,15 +1,16 @@
 package io.balsa.kv.tools;
 
 import io.balsa.client.StatusReport;
-import io.balsa.node.NodeSetting;
+import io.balsa.node.NodeConfig;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Collectors;
 
 /**
- * Sets {@link NodeSetting#LEADER_PREFERRED} on all nodes of a cluster on this machine.
+ * Sets the {@linkplain NodeConfig#preferredLeaders preferred leaders} on all nodes of a cluster on this machine.
  *
  * <p>A node reads its settings only when it starts. So the running nodes are restarted one at a time, and the others serve the clients meanwhile.
  *
@@ -18,18 +19,17 @@ import java.util.Properties;
  * @param startTimeout time limit for a node to answer, and for the cluster to elect a leader
  */
 record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out) {
+    private static final String KEY = "leader.preferred";
     private static final int NO_NODE = 0;
 
-    /** @param nodeId the node that should be leader, 0 for none */
-    void prefer(final ClusterProcesses before, final int nodeId) {
-        if (nodeId != NO_NODE && before.node(nodeId).isWitness()) {
-            throw new IllegalArgumentException("a witness never leads: node=" + nodeId + "; choose a full node");
-        }
+    /** @param nodeIds the nodes that should lead, the highest priority first; only 0 for none */
+    void prefer(final ClusterProcesses before, final List<Integer> nodeIds) {
+        final String value = nodeIds.equals(List.of(NO_NODE)) ? "" : checkedValue(before, nodeIds);
         final List<NodeProcess> running = before.nodes().stream()
                 .filter(node -> node.isRunning() && node.member().nodeId() != before.joiningId())
                 .toList();
         final int leaderId = running.isEmpty() ? NO_NODE : before.awaitLeader(startTimeout);
-        final ClusterProcesses cluster = before.withProfile(preferring(before.profile(), nodeId));
+        final ClusterProcesses cluster = before.withProfile(preferring(before.profile(), value));
         final ClusterMembers members = new ClusterMembers(cluster.clientAddresses(), cluster.clusterId(), user, out);
         // The leader is last, because its restart interrupts clients.
         running.stream()
@@ -41,30 +41,42 @@ record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out
                     members.awaitCaughtUp(member.clientAddress());
                 });
         out.println(
-                nodeId == NO_NODE
+                value.isEmpty()
                         ? "no node is preferred"
-                        : "node " + nodeId + " is preferred: it leads some seconds after it has caught up");
+                        : "preferred leaders: " + value
+                                + "; the first one that runs and has caught up leads within seconds");
         if (!running.isEmpty()) {
-            reportOtherMembers(cluster, members.survey(), nodeId);
+            reportOtherMembers(cluster, members.survey(), value);
         }
     }
 
+    private static String checkedValue(final ClusterProcesses cluster, final List<Integer> nodeIds) {
+        for (final int nodeId : nodeIds) {
+            if (cluster.node(nodeId).isWitness()) {
+                throw new IllegalArgumentException("a witness never leads: node=" + nodeId + "; choose a full node");
+            }
+            if (nodeIds.indexOf(nodeId) != nodeIds.lastIndexOf(nodeId)) {
+                throw new IllegalArgumentException("a node occurs twice: node=" + nodeId + "; name each node once");
+            }
+        }
+        return nodeIds.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+
     /** Only the leader acts on the setting. So a member without it would keep the leadership. */
-    private void reportOtherMembers(final ClusterProcesses cluster, final ClusterSurvey survey, final int preferredId) {
+    private void reportOtherMembers(final ClusterProcesses cluster, final ClusterSurvey survey, final String value) {
         for (final StatusReport report : survey.reports()) {
             if (cluster.nodes().stream().noneMatch(node -> node.member().nodeId() == report.nodeId())) {
-                out.println("node " + report.nodeId() + " is not in this folder and was not changed; set "
-                        + NodeSetting.LEADER_PREFERRED.key() + "=" + preferredId + " there, and restart it");
+                out.println("node " + report.nodeId() + " is not in this folder and was not changed; set " + KEY + "="
+                        + value + " there, and restart it");
             }
         }
     }
 
     /** Without a preferred node, the setting is removed, because the first release does not know it. */
-    private static NodeProfile preferring(final NodeProfile profile, final int nodeId) {
+    private static NodeProfile preferring(final NodeProfile profile, final String value) {
         final Properties settings = new Properties();
         settings.putAll(profile.nodeProperties());
-        settings.compute(
-                NodeSetting.LEADER_PREFERRED.key(), (key, old) -> nodeId == NO_NODE ? null : Integer.toString(nodeId));
+        settings.compute(KEY, (key, old) -> value.isEmpty() ? null : value);
         return new NodeProfile(profile.jvmArguments(), settings);
     }
 }

@@ -33,6 +33,8 @@ public final class ClusterProcesses extends ClusterFolder {
     /** Maximum number of nodes of a cluster on one machine. */
     public static final int MAX_SIZE = 9;
 
+    static final String FILE = "cluster.properties";
+
     private static final int NO_NODE = 0;
     private static final String HOST = "127.0.0.1";
 
@@ -113,7 +115,7 @@ public final class ClusterProcesses extends ClusterFolder {
     }
 
     static Optional<ClusterProcesses> findWhole(final Path folder) {
-        final Path file = folder.resolve("cluster.properties");
+        final Path file = folder.resolve(FILE);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -357,7 +359,7 @@ public final class ClusterProcesses extends ClusterFolder {
         description.setProperty("first.members", firstMembers);
         description.setProperty("joining", Integer.toString(joiningId));
         description.setProperty("monitoring.ports", monitoringPorts.toString());
-        PropertyFiles.store(folder().resolve("cluster.properties"), description);
+        PropertyFiles.store(folder().resolve(FILE), description);
     }
 
     private void configure(final NodeProcess node, final NodeProfile profile) throws IOException {

@@ -155,8 +155,7 @@ public final class ClusterProgram {
 
     @Command(description = "Start a node again. A running node is stopped first.")
     int restart(@Parameters(paramLabel = "I", description = "The node.") final int nodeId) {
-        cluster().node(nodeId);
-        final ClusterLock lock = ClusterLock.take(folder());
+        final ClusterLock lock = lock();
         try (lock) {
             final NodeProcess node = cluster().restart(nodeId, START_TIMEOUT);
             out.println("node " + nodeId + " is running: pid=" + node.pid());
@@ -175,12 +174,17 @@ public final class ClusterProgram {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "Let a node lead whenever it can. This restarts the running nodes, one at a time.")
-    int prefer(@Parameters(paramLabel = "I", description = "The node; 0 for none.") final int nodeId) {
-        cluster();
-        final ClusterLock lock = ClusterLock.take(folder());
+    @Command(description = "Choose the nodes that should lead. This restarts the running nodes, one at a time.")
+    int prefer(
+            @Parameters(
+                            arity = "1..*",
+                            split = ",",
+                            paramLabel = "I",
+                            description = "The nodes, the highest priority first; 0 for none.")
+                    final List<Integer> nodeIds) {
+        final ClusterLock lock = lock();
         try (lock) {
-            new ClusterPreference(START_TIMEOUT, user, out).prefer(cluster().whole(), nodeId);
+            new ClusterPreference(START_TIMEOUT, user, out).prefer(cluster().whole(), nodeIds);
         }
         return CommandLine.ExitCode.OK;
     }
@@ -212,7 +216,7 @@ public final class ClusterProgram {
         if (nodeId != null) {
             members(addresses).add(nodeId);
         } else {
-            final ClusterLock lock = ClusterLock.take(folder());
+            final ClusterLock lock = lock();
             try (lock) {
                 new ClusterGrowth(START_TIMEOUT, user, out)
                         .grow(runningCluster().whole(), isWitness);
@@ -233,7 +237,7 @@ public final class ClusterProgram {
         final ClusterFolder before = runningCluster();
         membersKnowing(before, nodeId).remove(nodeId);
         if (before.contains(nodeId)) {
-            final ClusterLock lock = ClusterLock.take(folder());
+            final ClusterLock lock = lock();
             try (lock) {
                 // Another command may have changed the folder meanwhile.
                 final ClusterFolder cluster = cluster();
@@ -282,6 +286,19 @@ public final class ClusterProgram {
         return Integer.getInteger("balsa.columns", Integer.MAX_VALUE);
     }
 
+    /** Locks the folder of an existing cluster. Read the cluster afterwards, because another command may still change it. */
+    private ClusterLock lock() {
+        if (!ClusterFolder.existsIn(folder())) {
+            throw noCluster(folder());
+        }
+        return ClusterLock.take(folder());
+    }
+
+    private static ClusterException noCluster(final Path place) {
+        return new ClusterException("no cluster here: dir=" + place
+                + "; start one with: cluster start, or name a running one with --dir or --at");
+    }
+
     private ClusterFolder cluster() {
         return findCluster(folder);
     }
@@ -294,9 +311,7 @@ public final class ClusterProgram {
      */
     static ClusterFolder findCluster(final @Nullable Path folder) {
         final Path place = folder(folder);
-        final ClusterFolder cluster = ClusterFolder.in(place)
-                .orElseThrow(() -> new ClusterException("no cluster here: dir=" + place
-                        + "; start one with: cluster start, or name a running one with --dir or --at"));
+        final ClusterFolder cluster = ClusterFolder.in(place).orElseThrow(() -> noCluster(place));
         new NodesElsewhere(cluster).checkNoOriginal();
         return cluster;
     }

@@ -287,7 +287,7 @@ final class JoinCommand implements Callable<Integer> {
         trial.setProperty("cluster.id", "1");
         trial.putAll(settings);
         trial.setProperty("advertise", address);
-        // A witness must be neither a first member nor the preferred leader.
+        // A witness must not be a first member.
         final int anyId = settings.containsKey(NodeSetting.WITNESS.key()) ? Integer.MAX_VALUE : 1;
         trial.setProperty("node.id", Integer.toString(nodeId == 0 ? anyId : nodeId));
         trial.setProperty("first.members", nodeId == 1 ? "2" : "1");

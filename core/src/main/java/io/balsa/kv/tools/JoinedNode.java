@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * settings of the last start. So they can still stop the node if its settings have changed or contain a mistake.
  */
 final class JoinedNode extends ClusterFolder {
-    private static final String FILE = "joined.properties";
+    static final String FILE = "joined.properties";
     private static final String ADVICE = """
         # The cluster command writes this file at each start. It keeps your settings, but not your comments.
         """;

@@ -233,6 +233,7 @@ public final class ServerProgram implements Callable<Integer> {
                 "  first.members=IDS                 ids of the first members, as in 1,2,3; default: all",
                 "  advertise=HOST[:PEER_PORT:CLIENT_PORT]    address to announce, for a node that joins or has moved",
                 "  bind=HOST[:PEER_PORT:CLIENT_PORT]         address to listen on, if others connect to another one",
+                "  leader.preferred=IDS              nodes that should lead, the highest priority first, as in 2,3",
                 "  sync.policy=EVERY_BATCH           sync each batch before acknowledging it; or NEVER",
                 "  threading.mode=SHARED             threads of the node; or SHARED_INLINE_SYNC",
                 "  tls.mode=OFF                      encrypt connections: OFF, OPTIONAL or REQUIRED",

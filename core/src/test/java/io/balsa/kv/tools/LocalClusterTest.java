@@ -116,11 +116,23 @@ class LocalClusterTest {
     void shouldKeepThePreferredNodeInTheSettingsOfAStoppedCluster() {
         final ClusterProcesses stopped = ClusterProcesses.create(folder, 3, firstPort, profile());
 
-        assertThat(printed("prefer 2")).startsWith("node 2 is preferred");
-        assertThat(cluster("prefer 4")).isEqualTo(2);
-        assertThat(stopped.profile().nodeProperties()).containsEntry("leader.preferred", "2");
+        assertThat(printed("prefer 3,1")).startsWith("preferred leaders: 3,1;");
+        assertThat(printed("prefer 2 1")).startsWith("preferred leaders: 2,1;");
+        for (final String wrong : List.of("4", "2 2", "2 0", "")) {
+            assertThat(cluster("prefer " + wrong)).as(wrong).isEqualTo(2);
+        }
+        assertThat(stopped.profile().nodeProperties()).containsEntry("leader.preferred", "2,1");
         assertThat(printed("prefer 0")).startsWith("no node is preferred");
         assertThat(stopped.profile()).isEqualTo(profile());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"prefer 1", "restart 1", "add"})
+    void shouldLeaveAFolderWithoutAClusterAsItIs(final String line) {
+        assertThat(cluster(line)).isEqualTo(1);
+
+        assertThat(errors.toString()).contains("no cluster here");
+        assertThat(folder).isEmptyDirectory();
     }
 
     @Thorough
@@ -129,9 +141,9 @@ class LocalClusterTest {
         final ClusterProcesses processes = ClusterProcesses.create(folder, 3, firstPort, profile());
         printed("start");
 
-        assertThat(printed("prefer 2")).contains("node 1 restarted", "node 2 restarted", "node 3 restarted");
+        assertThat(printed("prefer 2 3")).contains("node 1 restarted", "node 2 restarted", "node 3 restarted");
         printed("kill 2");
-        Spin.until(() -> processes.awaitLeader(PATIENCE) != 2);
+        Spin.until(() -> processes.awaitLeader(PATIENCE) == 3);
         printed("restart 2");
 
         Spin.until(() -> processes.awaitLeader(PATIENCE) == 2);
