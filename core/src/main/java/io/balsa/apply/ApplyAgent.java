@@ -91,7 +91,7 @@ public final class ApplyAgent implements Agent {
         this.cursor = cursor;
         this.stateMachine = stateMachine;
         calls = new MachineCalls(stateMachine);
-        hashes = new StateHashes(calls, stateMachine.commandVersion());
+        hashes = new StateHashes(stateMachine, calls);
         version = new CommandVersion(stateMachine.commandVersion());
         clock = new ReplicatedClock(stateMachine, calls);
         events = new SessionEvents(sessions, calls);
@@ -247,6 +247,7 @@ public final class ApplyAgent implements Agent {
                 SessionImage.load(snapshot, sessions, events, clock);
                 eventSender.onRestored();
                 sessions.limitResponses(head.maxResponseBytes());
+                hashes.onLoading(snapshot.remaining());
                 stateMachine.loadSnapshot(snapshot);
                 if (snapshot.remaining() > 0) {
                     throw new IllegalStateException(

@@ -147,15 +147,10 @@ final class MachineCalls {
         }
     }
 
-    /** Calls {@link StateMachine#quickHash}. If this throws, there is no hash. */
-    long quickHash() {
-        try {
-            return stateMachine.quickHash();
-        } catch (final Throwable e) {
-            throwUnlessHarmless(e);
-            onFailed("when it was asked for a hash of its state, which is therefore not compared", e);
-            return 0;
-        }
+    /** Handles an exception from a method that returns a hash. Such a method changes nothing, so the node continues. */
+    void onHashFailed(final Throwable thrown) {
+        throwUnlessHarmless(thrown);
+        onFailed("when it was asked for a hash of its state, which is therefore not compared", thrown);
     }
 
     /** Executes a query. {@code response} must be open. It contains the reason if the status is {@link ResponseStatus#QUERY_FAILED}. */

@@ -1,10 +1,16 @@
 package io.balsa.apply;
 
+import io.balsa.statemachine.StateHash;
+import io.balsa.statemachine.StateMachine;
 import java.util.Arrays;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Takes hashes of the state at regular indexes of the log, and keeps the newest ones. All nodes take them at the same indexes, so they can
  * find replicas that differ.
+ *
+ * <p>The hash is {@link StateMachine#quickHash}. If there is none, it is {@link StateMachine#stateHash}, at those indexes that {@link
+ * HashPace} allows. Its highest bits are then a fixed mark, because the next build of a state machine may add a quick hash.
  *
  * <p>The agent ends a batch of entries at {@link #nextIndex}. So applying an entry costs no more than without hashes.
  *
@@ -16,27 +22,34 @@ public final class StateHashes {
     /** Number of hashes to keep. At a million entries per second, these cover the last half second. */
     private static final int KEPT = 64;
 
+    private static final int MARK_SHIFT = 48;
+    private static final long MARK = 0xB5A1;
+
+    private final StateMachine stateMachine;
     private final MachineCalls calls;
     private final int commandVersion;
+    private final HashPace pace = new HashPace();
     private final long[] indexes = new long[KEPT];
     private final long[] hashes = new long[KEPT];
     private long interval;
     private long nextIndex = Long.MAX_VALUE;
-    private long newestIndex;
+    private int newestSlot;
 
-    /** @param commandVersion newest command version that the state machine can apply */
-    StateHashes(final MachineCalls calls, final int commandVersion) {
+    StateHashes(final StateMachine stateMachine, final MachineCalls calls) {
+        this.stateMachine = stateMachine;
         this.calls = calls;
-        this.commandVersion = commandVersion;
+        commandVersion = stateMachine.commandVersion();
     }
 
     /**
      * Sets the interval. Called before the agent applies its first entry; without this call, no hashes are taken.
      *
      * @param entries number of entries between two hashes, 0 for none
+     * @param maxNs longest time for {@link StateMachine#stateHash}, 0 to never call it
      */
-    public void takeEvery(final long entries) {
+    public void takeEvery(final long entries, final NanoClock clock, final long maxNs) {
         interval = entries;
+        pace.limitTime(clock, maxNs);
     }
 
     /** Returns the newest command version that the state machine can apply. Another build may compute other hashes. */
@@ -46,13 +59,26 @@ public final class StateHashes {
 
     /** Returns the index of the newest hash, 0 if there is none. */
     public long newestIndex() {
-        return newestIndex;
+        return indexes[newestSlot];
     }
 
-    /** Returns the hash at an index, or {@link #NONE} if none was taken there or if it is no longer kept. */
+    /** Returns the hash at an index above 0, or {@link #NONE} if none was taken there or if it is no longer kept. */
     public long at(final long index) {
-        final int slot = slotOf(index);
-        return indexes[slot] == index ? hashes[slot] : NONE;
+        for (int slot = 0; slot < KEPT; slot++) {
+            if (indexes[slot] == index) {
+                return hashes[slot];
+            }
+        }
+        return NONE;
+    }
+
+    /** Returns whether two hashes exist and are of the same kind. */
+    public static boolean areComparable(final long hash, final long other) {
+        return hash != NONE && other != NONE && isMarked(hash) == isMarked(other);
+    }
+
+    private static boolean isMarked(final long hash) {
+        return hash >>> MARK_SHIFT == MARK;
     }
 
     /** Returns the index at which the next hash is taken. No later entry may be applied before {@link #onApplied} was called. */
@@ -60,10 +86,14 @@ public final class StateHashes {
         return nextIndex;
     }
 
+    /** Notes the length of the state in a snapshot that is being loaded. Threading: as {@link ApplyAgent#restore}. */
+    void onLoading(final long lengthBytes) {
+        pace.onLoaded(lengthBytes);
+    }
+
     /** Forgets all hashes, because the state was replaced by the state at the given index. */
     void restart(final long appliedIndex) {
         Arrays.fill(indexes, 0);
-        newestIndex = 0;
         planAfter(appliedIndex);
     }
 
@@ -71,21 +101,39 @@ public final class StateHashes {
         if (appliedIndex != nextIndex) {
             return;
         }
-        final long hash = calls.quickHash();
+        final long hash = tryHash(appliedIndex / interval);
         if (hash != NONE) {
-            final int slot = slotOf(appliedIndex);
-            indexes[slot] = appliedIndex;
-            hashes[slot] = hash;
-            newestIndex = appliedIndex;
+            newestSlot = (newestSlot + 1) % KEPT;
+            indexes[newestSlot] = appliedIndex;
+            hashes[newestSlot] = hash;
         }
         planAfter(appliedIndex);
     }
 
-    private void planAfter(final long index) {
-        nextIndex = interval == 0 ? Long.MAX_VALUE : (index / interval + 1) * interval;
+    private long tryHash(final long number) {
+        try {
+            final long quick = stateMachine.quickHash();
+            return quick == NONE ? tryStateHash(number) : quick;
+        } catch (final Throwable e) {
+            calls.onHashFailed(e);
+            return NONE;
+        }
     }
 
-    private int slotOf(final long index) {
-        return interval == 0 ? 0 : (int) (index / interval % KEPT);
+    private long tryStateHash(final long number) {
+        if (!pace.tryBegin(number)) {
+            return NONE;
+        }
+        try {
+            final long hash = stateMachine.stateHash();
+            final long shortened = StateHash.mix(StateHash.SEED, hash) >>> (Long.SIZE - MARK_SHIFT);
+            return hash == NONE ? NONE : (MARK << MARK_SHIFT) | shortened;
+        } finally {
+            pace.end();
+        }
+    }
+
+    private void planAfter(final long index) {
+        nextIndex = interval == 0 ? Long.MAX_VALUE : (index / interval + 1) * interval;
     }
 }

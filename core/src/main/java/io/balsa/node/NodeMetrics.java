@@ -89,7 +89,7 @@ final class NodeMetrics {
         gauge(
                 "balsa_state_compared_index",
                 "Last index at which the state of this node was compared with that of another member, 0 for none. It"
-                        + " stays 0 if the state machine has no quickHash.",
+                        + " stays 0 if the state machine has no hash, or only a slow one.",
                 counters::comparedIndex);
         gauge(
                 "balsa_writes_rejected",

@@ -132,7 +132,7 @@ final class NodeParts implements AutoCloseable {
             newestCommandVersion = PartSettings.newestCommandVersion(config, stateMachine);
             final PeerIndexes peerIndexes = new PeerIndexes(config.nodeId(), recovery.peerIndexes());
             reports = new PeerReports(config, raft, peerOrigins, peerIndexes, zones, newestCommandVersion);
-            states = new StateComparison(config, raft, peerOrigins, apply, counters);
+            states = new StateComparison(config, environment.clock(), raft, peerOrigins, apply, counters);
             archive = closing(new NodeArchive(environment, config, recovery, origin, status, stateMachine));
             diskAgent = diskAgent(environment.disk(), peerIndexes);
             transport = transport(environment);

@@ -132,8 +132,8 @@ public enum NodeSetting {
      */
     SYNC_STALL_MS("sync.stall.ms", 5_000, 0, 3_600_000, "milliseconds in one sync after which a leader steps down"),
     /**
-     * The nodes compare their states at each multiple of this number, if the state machine has a {@link StateMachine#quickHash}. It should be
-     * the same on all nodes. 0: never.
+     * The nodes compare their states at multiples of this number: at each one if the state machine has a {@link StateMachine#quickHash}, and
+     * less often with a slow {@link StateMachine#stateHash}. It should be the same on all nodes. 0: never.
      */
     STATE_COMPARE_ENTRIES(
             "state.compare.entries",
@@ -141,6 +141,16 @@ public enum NodeSetting {
             0,
             Long.MAX_VALUE / 2,
             "entries applied between comparisons of the members' states, 0 for none"),
+    /**
+     * Longest time for which {@link StateMachine#stateHash} may stop the node, in milliseconds. A node with a slower one does not compare its
+     * state. 0: the node uses only {@link StateMachine#quickHash}.
+     */
+    STATE_COMPARE_PAUSE_MS(
+            "state.compare.pause.ms",
+            50,
+            0,
+            60_000,
+            "milliseconds that a hash of the whole state may take, 0 for no such hash"),
     /** Maximum number of log segments that are mapped into memory. This limits the address space of the log. */
     MAPPED_SEGMENTS("log.mapped.segments", 64, 4, 1 << 16, "log segments mapped at a time"),
     /**

@@ -8,15 +8,16 @@ import io.balsa.consensus.Raft;
 import io.balsa.network.PeerOrigins;
 import io.balsa.network.PeerPublisher;
 import io.balsa.network.StateHashHandler;
-import io.balsa.statemachine.StateMachine;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the state of this node with the states of the other members, and reports replicas that differ. The usual cause is a state machine
  * that is not deterministic.
  *
- * <p>All nodes take {@linkplain StateMachine#quickHash hashes} at the same indexes, and send the newest one to each other. If a node has not
+ * <p>All nodes take {@linkplain StateHashes hashes} at the same indexes, and send the newest one to each other. If a node has not
  * reached the index of a received hash, it waits. These rules prevent false reports:
  *
  * <ul>
@@ -62,6 +63,7 @@ final class StateComparison implements StateHashHandler {
 
     StateComparison(
             final NodeConfig config,
+            final NanoClock clock,
             final Raft raft,
             final PeerOrigins origins,
             final ApplyAgent apply,
@@ -72,7 +74,10 @@ final class StateComparison implements StateHashHandler {
         this.apply = apply;
         this.counters = counters;
         own = apply.hashes();
-        own.takeEvery(config.get(NodeSetting.STATE_COMPARE_ENTRIES));
+        own.takeEvery(
+                config.get(NodeSetting.STATE_COMPARE_ENTRIES),
+                clock,
+                TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.STATE_COMPARE_PAUSE_MS)));
     }
 
     /** Sets the connection to the other nodes. Called before the first duty cycle. */
@@ -107,7 +112,9 @@ final class StateComparison implements StateHashHandler {
         }
         other.heardIndex = 0;
         final long hash = own.at(index);
-        if (hash == StateHashes.NONE || other.heardVersion != own.commandVersion() || !origins.isSame(other.nodeId)) {
+        if (!StateHashes.areComparable(hash, other.heardHash)
+                || other.heardVersion != own.commandVersion()
+                || !origins.isSame(other.nodeId)) {
             return;
         }
         comparedIndex = Math.max(comparedIndex, index);

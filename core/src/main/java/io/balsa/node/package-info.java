@@ -118,8 +118,8 @@
  *
  * <h2>Replicas that differ</h2>
  *
- * <p>A state machine that is not deterministic makes replicas differ, and Raft cannot notice this. If the state machine has a
- * {@link io.balsa.statemachine.StateMachine#quickHash quickHash}, all nodes compute the hash at the same indexes and send it to each other.
+ * <p>A state machine that is not deterministic makes replicas differ, and Raft cannot notice this. So all nodes compute a
+ * hash of their state at the same indexes ({@link io.balsa.apply.StateHashes}), and send it to each other.
  * {@code StateComparison} reports the last index at which two replicas were equal, and the first at which they differed.
  *
  * <h2>Stage times</h2>

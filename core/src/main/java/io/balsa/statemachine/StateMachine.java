@@ -146,19 +146,23 @@ public interface StateMachine extends AutoCloseable {
     /**
      * Returns a hash of the whole state, to compare replicas. It must be equal on all nodes that have applied the same commands. The method
      * may take long. {@link StateHash} helps to compute it. The default of 0 means that the state cannot be compared.
+     *
+     * <p>Without a {@link #quickHash}, the nodes of a running cluster call this method at the same indexes of the log, and report replicas that
+     * differ. The longer it takes, the less often they call it. They do not call it if it takes longer than the setting {@code
+     * state.compare.pause.ms}. If it throws an exception, the state is not compared.
      */
     default long stateHash() {
         return 0;
     }
 
     /**
-     * Quickly returns a hash of the state, or of its most important parts. The nodes of a running cluster call it at the same indexes of
-     * the log, compare the results, and report replicas that differ. The default of 0 means that they cannot be compared.
+     * Quickly returns a hash of the state, or of its most important parts. The nodes of a running cluster compare it instead of
+     * {@link #stateHash}, at a fixed distance in the log. Implement it for a large state. With the default of 0, they use {@code stateHash}.
      *
      * <p>The hash must be equal on all nodes that have applied the same commands, even after a restart and after {@link #loadSnapshot}. So
-     * it must depend only on the state. For a small state, return {@link #stateHash}. For a large state, keep a sum of the hashes of all
-     * items. With each change, subtract the hash of the old item and add the hash of the new item. A build that computes the hash
-     * differently needs a higher {@link #commandVersion}.
+     * it must depend only on the state. For example, keep a sum of the hashes of all items. With each change, subtract the hash of
+     * the old item and add the hash of the new item. A build that computes either hash differently
+     * needs a higher {@link #commandVersion}.
      *
      * <p>No command is applied meanwhile, so the method should take at most a millisecond. If it throws an exception, the state is not compared.
      */

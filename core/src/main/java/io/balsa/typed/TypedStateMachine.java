@@ -57,6 +57,8 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
      *
      * <p>The node applies no command meanwhile, so the state cannot change in between. The node also does no other work, so this method
      * should take less than 100 ms.
+     *
+     * <p>Equal states must give equal bytes, because the nodes compare a hash of them.
      */
     byte[] save();
 

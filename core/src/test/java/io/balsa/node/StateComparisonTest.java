@@ -2,7 +2,12 @@ package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.statemachine.CommittedCommand;
+import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.CapturedLog;
+import io.balsa.typed.Codec;
+import io.balsa.typed.Codecs;
+import io.balsa.typed.TypedStateMachine;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,6 +41,40 @@ class StateComparisonTest {
                     .hasSize(4)
                     .anyMatch(line -> line.startsWith("node 1 and node 2 have applied the same entries")
                             && line.contains("last equal index=30, first different index=40;"));
+        }
+    }
+
+    @Test
+    void shouldCompareTheSavedStateOfTypedMachines() {
+        try (cluster) {
+            restart(1, new Label("right"));
+            restart(2, new Label("wrong"));
+            restart(3, new Label("right"));
+
+            cluster.write();
+
+            awaitDifferences(1, 2, 1);
+        }
+    }
+
+    @Test
+    void shouldNotHashAStateThatWasLoadedFromALargeSnapshot() {
+        final Consumer<NodeConfig.Builder> impatient = config -> config.set(NodeSetting.STATE_COMPARE_PAUSE_MS, 1);
+        final String large = "x".repeat(100_001);
+        try (cluster) {
+            for (int nodeId = 1; nodeId <= SteppedCluster.SIZE; nodeId++) {
+                restart(nodeId, new Label(large));
+            }
+            cluster.write();
+            cluster.write();
+            cluster.await(() -> comparedIndex(3) > 0 && cluster.node(3).status().snapshotIndex() > 0);
+
+            cluster.stop(3);
+            cluster.start(3, new Label(""), impatient);
+            cluster.write();
+            cluster.assertAlike();
+
+            assertThat(comparedIndex(3)).isZero();
         }
     }
 
@@ -105,8 +144,42 @@ class StateComparisonTest {
         return cluster.node(nodeId).parts().counters().comparedIndex();
     }
 
-    private void restart(final int nodeId, final FillingMachine machine) {
+    private void restart(final int nodeId, final StateMachine machine) {
         cluster.stop(nodeId);
         cluster.start(nodeId, machine, UNCHANGED);
+    }
+
+    /** A typed service whose state is a text. Commands do not change it. */
+    private static final class Label implements TypedStateMachine<byte[], String, String> {
+        private String text;
+
+        Label(final String text) {
+            this.text = text;
+        }
+
+        @Override
+        public Codecs<byte[], String, String> codecs() {
+            return new Codecs<>(Codec.BYTES, Codec.STRING, Codec.STRING);
+        }
+
+        @Override
+        public String apply(final byte[] command, final CommittedCommand entry) {
+            return "";
+        }
+
+        @Override
+        public String query(final String query) {
+            return text;
+        }
+
+        @Override
+        public byte[] save() {
+            return Codec.STRING.encode(text);
+        }
+
+        @Override
+        public void load(final byte[] state) {
+            text = Codec.STRING.decode(state);
+        }
     }
 }
