@@ -207,6 +207,9 @@
         <field name="zone" id="50" type="int32" description="Zone of the node, 0 for none; older releases end the block before this field"/>
         <field name="needsTwoZones" id="51" type="int32" description="1 if commits need two zones at appliedIndex, 0 if not"/>
         <field name="witness" id="52" type="int32" description="1 if the node runs as a witness, 0 if not; older releases end the block before this field"/>
+        <field name="voterCount" id="53" type="int32"
+               description="Number of voters at appliedIndex, including witnesses; older releases end the block before this field"/>
+        <field name="witnessCount" id="54" type="int32" description="Number of witnesses at appliedIndex"/>
         <data name="dataDirectory" id="27" type="text"/>
     </sbe:message>
 

@@ -20,12 +20,17 @@ final class FailedEntry {
     private static final String NO_MEMORY =
             "its state may be partly changed. Give it more memory and start it again; it continues with the same entry";
 
+    private static final String WRONG_ROLE = "it cannot run with this id";
+
     private static final String HALF_REPLACED = "its state is partly replaced. ";
 
     private FailedEntry() {}
 
     /** Returns the reason why the node stops, and what to do. */
     static String advice(final Throwable cause) {
+        if (cause instanceof WrongRoleException) {
+            return WRONG_ROLE;
+        }
         return cause instanceof OutOfMemoryError ? NO_MEMORY : WOULD_DIFFER;
     }
 

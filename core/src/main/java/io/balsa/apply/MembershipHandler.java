@@ -15,6 +15,7 @@ public interface MembershipHandler {
      * @param index index of the entry
      * @param offset offset of the payload, which {@link io.balsa.codec.MembershipCodec} decodes
      * @param length length of the payload in bytes; 0 ends a joint membership
+     * @throws WrongRoleException if this node cannot be a member in this way
      */
     void onMembershipEntry(long index, DirectBuffer buffer, int offset, int length);
 }

@@ -350,6 +350,7 @@ public final class StatusProbe implements AutoCloseable {
 
     private static StatusReport decode(final StatusReplyDecoder reply, final int blockLength) {
         final boolean hasZone = holds(blockLength, StatusReplyDecoder.needsTwoZonesEncodingOffset(), Integer.BYTES);
+        final boolean hasVoters = holds(blockLength, StatusReplyDecoder.witnessCountEncodingOffset(), Integer.BYTES);
         return new StatusReport(
                 reply.clusterId(),
                 reply.nodeId(),
@@ -396,7 +397,9 @@ public final class StatusProbe implements AutoCloseable {
                         : StateDifference.NONE,
                 hasZone ? reply.zone() : 0,
                 hasZone && reply.needsTwoZones() != 0,
-                holds(blockLength, StatusReplyDecoder.witnessEncodingOffset(), Integer.BYTES) && reply.witness() != 0);
+                holds(blockLength, StatusReplyDecoder.witnessEncodingOffset(), Integer.BYTES) && reply.witness() != 0,
+                hasVoters ? reply.voterCount() : 0,
+                hasVoters ? reply.witnessCount() : 0);
     }
 
     private static TimeDistribution times(

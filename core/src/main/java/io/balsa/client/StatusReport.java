@@ -50,6 +50,8 @@ import io.balsa.monitoring.TimeDistribution;
  * @param zone zone of the node, 0 for none
  * @param needsTwoZones whether commits need voters in two zones, according to the entries that the node has applied
  * @param isWitness whether the node runs as a witness. It then has no state, and its command versions have no meaning
+ * @param voterCount number of voters, including witnesses, according to the entries that the node has applied; 0 if not known
+ * @param witnessCount number of witnesses among these voters
  */
 public record StatusReport(
         long clusterId,
@@ -90,8 +92,10 @@ public record StatusReport(
         StateDifference stateDifference,
         int zone,
         boolean needsTwoZones,
-        boolean isWitness) {
-    /** Creates the report of a full node, without log origin, command versions, times, state differences or zones. */
+        boolean isWitness,
+        int voterCount,
+        int witnessCount) {
+    /** Creates the report of a full node, without log origin, command versions, times, state differences, zones or voters. */
     public StatusReport(
             final long clusterId,
             final int nodeId,
@@ -161,6 +165,8 @@ public record StatusReport(
                 StateDifference.NONE,
                 0,
                 false,
-                false);
+                false,
+                0,
+                0);
     }
 }

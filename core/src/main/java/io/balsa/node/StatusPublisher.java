@@ -68,6 +68,9 @@ final class StatusPublisher {
                 .leaderId(raft.leaderId())
                 .term(raft.term())
                 .needsTwoZones(raft.membership().needsTwoZones() ? 1 : 0)
+                .voterCount(Long.bitCount(raft.membership().incomingMask()))
+                .witnessCount(Long.bitCount(
+                        raft.membership().incomingMask() & raft.membership().witnessMask()))
                 .logOrigin(origin.get().number())
                 .firstIndex(log.firstIndex())
                 .lastIndex(raft.lastIndex())

@@ -1,5 +1,6 @@
 package io.balsa.node;
 
+import io.balsa.apply.WrongRoleException;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.Refusal;
 import io.balsa.consensus.membership.Membership;
@@ -74,7 +75,7 @@ final class WitnessRule {
     /** Stops a witness if the core could make it leader, because its log lacks the commands. Called whenever the core gets a membership. */
     void checkOwnRole() {
         if (isThisWitness && isFullVoter(raft.membership(), nodeId)) {
-            throw new IllegalStateException(
+            throw new WrongRoleException(
                     "this node is a witness, but its id belongs or belonged to a full node: nodeId="
                             + nodeId + ", " + raft.membership()
                             + "; add the witness with an unused id and an empty data directory");

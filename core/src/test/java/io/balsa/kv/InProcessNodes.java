@@ -11,6 +11,7 @@ import io.balsa.testing.SmallNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 
@@ -23,19 +24,31 @@ public final class InProcessNodes implements AutoCloseable {
 
     /** Starts a node for each member. */
     public InProcessNodes(final Path folder, final long clusterId, final int size) {
+        this(folder, clusterId, size, (nodeId, config) -> {});
+    }
+
+    /** @param settings changes the settings of the node with an id */
+    public InProcessNodes(
+            final Path folder,
+            final long clusterId,
+            final int size,
+            final BiConsumer<Integer, NodeConfig.Builder> settings) {
         this.folder = folder;
         this.clusterId = clusterId;
         members = onFreePorts(size);
-        members.forEach(member -> nodes.add(RaftNode.launch(config(member), new KvStateMachine())));
+        for (final Member member : members) {
+            final NodeConfig.Builder config = config(member);
+            settings.accept(member.nodeId(), config);
+            nodes.add(RaftNode.launch(config.build(), new KvStateMachine()));
+        }
     }
 
-    private NodeConfig config(final Member self) {
+    private NodeConfig.Builder config(final Member self) {
         return SmallNode.config()
                 .clusterId(clusterId)
                 .nodeId(self.nodeId())
                 .members(members.toArray(Member[]::new))
-                .dataDirectory(dataDirectory(folder, self.nodeId()))
-                .build();
+                .dataDirectory(dataDirectory(folder, self.nodeId()));
     }
 
     public static Path dataDirectory(final Path folder, final int nodeId) {

@@ -99,7 +99,7 @@ final class ClusterMembers {
         final String address = addressOf(nodeId);
         final String members = ClusterChange.send(administrator(), ClusterOperation.ADD_LEARNER, nodeId);
         // A node that votes already remains a voter.
-        if (idsOf("learners", members).contains(Integer.toString(nodeId))) {
+        if (learnersIn(members).contains(Integer.toString(nodeId))) {
             out.println("node " + nodeId + " is a learner: " + members);
         }
         promote(nodeId, address);
@@ -126,31 +126,28 @@ final class ClusterMembers {
     }
 
     /**
-     * Checks whether the leader would accept another witness, before the node is added as a learner. Without a leader, there is no check
-     * until then.
+     * Checks whether the leader would accept another witness, before the node is added as a learner. Without a leader of this release, there
+     * is no check until then.
      */
     void checkRoomForWitness() {
-        // Only the answer to a change names the voters. A voter that is added as a learner stays a voter.
         survey().reports().stream()
-                .filter(report -> report.role() == NodeRole.LEADER)
+                .filter(report -> report.role() == NodeRole.LEADER && report.voterCount() > 0)
                 .max(Comparator.comparingLong(StatusReport::term))
-                .map(leader -> ClusterChange.send(administrator(), ClusterOperation.ADD_LEARNER, leader.nodeId()))
                 .ifPresent(ClusterMembers::checkRoomForWitness);
     }
 
-    private static void checkRoomForWitness(final String members) {
-        final int witnesses = idsOf("witnesses", members).size();
-        final int full = idsOf("voters", members).size() - witnesses;
-        if (full <= witnesses + 1) {
+    private static void checkRoomForWitness(final StatusReport leader) {
+        final int full = leader.voterCount() - leader.witnessCount();
+        if (full <= leader.witnessCount() + 1) {
             throw new ClusterException("a cluster needs more full nodes than witnesses: full nodes=" + full
-                    + ", witnesses with the new one=" + (witnesses + 1)
+                    + ", witnesses with the new one=" + (leader.witnessCount() + 1)
                     + "; add a full node first, or remove a witness");
         }
     }
 
-    /** Returns the ids with a role, from a result of {@link ClusterChange#send} such as {@code voters=(1 2 3) learners=(4)}. */
-    private static List<String> idsOf(final String role, final String members) {
-        final Matcher ids = Pattern.compile(role + "=\\(([\\d ]+)\\)").matcher(members);
+    /** Returns the ids of the learners, from a result of {@link ClusterChange#send} such as {@code voters=(1 2 3) learners=(4)}. */
+    private static List<String> learnersIn(final String members) {
+        final Matcher ids = Pattern.compile("learners=\\(([\\d ]+)\\)").matcher(members);
         return ids.find() ? List.of(ids.group(1).split(" ", -1)) : List.of();
     }
 

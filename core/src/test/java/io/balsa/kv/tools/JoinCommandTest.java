@@ -3,11 +3,14 @@ package io.balsa.kv.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.balsa.client.ClusterChange;
+import io.balsa.client.StatusReport;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.node.Member;
+import io.balsa.testing.Spin;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -95,6 +98,22 @@ class JoinCommandTest {
             ClusterChange.send(members.clientConfig().build(), ClusterOperation.ADD_LEARNER, 2);
 
             assertThatThrownBy(members::checkRoomForWitness).hasMessageContaining("full nodes=1, witnesses with");
+        }
+    }
+
+    @Test
+    void shouldFindRoomForAWitnessWithoutWritingToTheLog(@TempDir final Path folder) {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 2)) {
+            final ClusterMembers members = new ClusterMembers(nodes.clientAddresses(), 0, new UserOption(), System.out);
+            // The last entry of a new cluster activates the newest commands.
+            Spin.until(() -> nodes.node(1).status().commandVersion() > 0);
+            final long lastIndex = nodes.node(1).status().lastIndex();
+
+            members.checkRoomForWitness();
+
+            assertThat(members.survey().reports())
+                    .extracting(StatusReport::lastIndex, StatusReport::voterCount, StatusReport::witnessCount)
+                    .containsOnly(tuple(lastIndex, 2, 0));
         }
     }
 

@@ -245,6 +245,8 @@ class StatusTableTest {
                 difference,
                 zone,
                 needsTwoZones,
-                isWitness);
+                isWitness,
+                0,
+                0);
     }
 }

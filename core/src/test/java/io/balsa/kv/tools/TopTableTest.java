@@ -105,6 +105,8 @@ class TopTableTest {
                 StateDifference.NONE,
                 0,
                 false,
-                false);
+                false,
+                0,
+                0);
     }
 }
