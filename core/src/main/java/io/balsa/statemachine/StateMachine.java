@@ -84,7 +84,10 @@ public interface StateMachine extends AutoCloseable {
      * <p>Batches differ between nodes, so the replicated state must not depend on them. Any exception stops the node. The default does
      * nothing.
      *
-     * @param appliedIndex index of the last applied entry
+     * <p>After a restart, the node loads its newest snapshot, if there is one, and applies all later commands again. So a database must not
+     * keep what an earlier process has flushed.
+     *
+     * @param appliedIndex index of the last applied entry. The batch may also contain some timers of the next entry
      */
     default void onBatchEnd(final long appliedIndex) {}
 
@@ -148,8 +151,8 @@ public interface StateMachine extends AutoCloseable {
      * may take long. {@link StateHash} helps to compute it. The default of 0 means that the state cannot be compared.
      *
      * <p>Without a {@link #quickHash}, the nodes of a running cluster call this method at the same indexes of the log, and report replicas that
-     * differ. The longer it takes, the less often they call it. They do not call it if it takes longer than the setting {@code
-     * state.compare.pause.ms}. If it throws an exception, the state is not compared.
+     * differ. The longer it takes, the less often they call it. They stop calling it until their next start if it has taken longer than
+     * the setting {@code state.compare.pause.ms} twice in a row, or four times as long once. If it throws an exception, the state is not compared.
      */
     default long stateHash() {
         return 0;
