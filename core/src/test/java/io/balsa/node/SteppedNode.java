@@ -119,4 +119,14 @@ public final class SteppedNode {
     public long stateHash() {
         return node.parts().apply().stateHash();
     }
+
+    /** Returns the number of members whose state differs. */
+    public long differentStates() {
+        return node.parts().counters().differentStates();
+    }
+
+    /** Returns the index of the last comparison of states, 0 for none. */
+    public long comparedIndex() {
+        return node.parts().counters().comparedIndex();
+    }
 }

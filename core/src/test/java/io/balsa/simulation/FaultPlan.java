@@ -38,6 +38,7 @@ final class FaultPlan {
     private boolean hasListeners;
     private boolean readsInAllModes;
     private boolean prefersALeader;
+    private boolean isTyped;
     private boolean hasSmallDisks;
     private boolean losesMajorities;
     private boolean isOfALog;
@@ -145,6 +146,11 @@ final class FaultPlan {
         return this;
     }
 
+    FaultPlan withTypedMachines() {
+        isTyped = true;
+        return this;
+    }
+
     FaultPlan withSmallDisks() {
         hasSmallDisks = true;
         return this;
@@ -216,6 +222,7 @@ final class FaultPlan {
         plan.hasListeners = hasListeners;
         plan.readsInAllModes = readsInAllModes;
         plan.prefersALeader = prefersALeader;
+        plan.isTyped = isTyped;
         plan.hasSmallDisks = hasSmallDisks;
         plan.losesMajorities = losesMajorities;
         plan.isOfALog = isOfALog;
@@ -293,6 +300,11 @@ final class FaultPlan {
     /** Returns whether the nodes have priorities as leaders. */
     boolean prefersALeader() {
         return prefersALeader;
+    }
+
+    /** Returns whether the nodes run a typed state machine, and often compare their states. */
+    boolean isTyped() {
+        return isTyped;
     }
 
     /** Returns whether the disks have room for only a few snapshots and log segments. */

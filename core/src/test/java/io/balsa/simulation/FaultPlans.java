@@ -317,6 +317,13 @@ final class FaultPlans {
                     .with(OUT_OF_MEMORY, LEADING, 0.3)
                     .with(SNAPSHOT, 0.5)
                     .withReaders(1),
+            new FaultPlan("typed", 3)
+                    .with(CRASH, 0.6)
+                    .with(RESTART, 0.4)
+                    .with(ISOLATE, 0.5)
+                    .with(BREAK_CONNECTION, 0.4)
+                    .with(SNAPSHOT, 1.5)
+                    .withTypedMachines(),
             new FaultPlan("zones", 5)
                     .with(CRASH, 0.4)
                     .with(CRASH, MEMBERSHIP_APPLIED, 0.6)

@@ -7,6 +7,7 @@ import io.balsa.client.IndeterminateOutcomeException;
 import io.balsa.client.ResponseLostException;
 import io.balsa.client.SteppedClients;
 import io.balsa.client.SteppedClients.SteppedCalls;
+import io.balsa.node.SteppedNode;
 import io.balsa.simulation.Operation.Kind;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Simulates a thread that uses a {@link BalsaClient}. It waits for one answer after another, or gives up, and writes the next request into
  * the same array. It starts before there is a leader. Sometimes it closes the client from a callback and creates a new one.
+ *
+ * <p>Some callers live in the process of a node, and reach that node through memory. They get a new client soon after it has started again.
  *
  * <p>Threading: one thread.
  */
@@ -38,17 +41,22 @@ final class SimCaller {
     private final SimTcp network;
     private final SimSettings settings;
     private final History history;
+    private final @Nullable SimMachine host;
     private final Runnable ask = this::ask;
     private final UnsafeBuffer request = new UnsafeBuffer(new byte[RegisterCommand.LENGTH]);
     private final long[] lastSeen;
     private SimProgram program;
     private SteppedCalls calls;
+    /** The node that the current client reaches through memory. */
+    private @Nullable SteppedNode localNode;
+
     private boolean stopped;
 
     /**
      * Creates a caller.
      *
      * @param number from 1
+     * @param host the machine in whose node the caller lives; null for a process of its own
      */
     SimCaller(
             final int number,
@@ -56,7 +64,9 @@ final class SimCaller {
             final SimRandom random,
             final SimTcp network,
             final SimSettings settings,
-            final History history) {
+            final History history,
+            final @Nullable SimMachine host) {
+        this.host = host;
         this.number = number;
         this.scheduler = scheduler;
         this.random = random;
@@ -80,12 +90,20 @@ final class SimCaller {
     }
 
     private SteppedCalls open() {
-        final ClientConfig config = ClientConfig.builder()
-                .members(settings.clientAddresses(random.below(settings.nodeCount())))
+        final ClientConfig.Builder builder = ClientConfig.builder();
+        localNode = runningNode();
+        if (localNode != null) {
+            builder.node(localNode.node());
+        }
+        final ClientConfig config = builder.members(settings.clientAddresses(random.below(settings.nodeCount())))
                 .requestTimeout(REQUEST_TIMEOUT)
                 .maxOutstanding(PLACES)
                 .build();
         return SteppedClients.calling(config, scheduler::nowNs, network.join("10.0.3." + number, program));
+    }
+
+    private @Nullable SteppedNode runningNode() {
+        return host == null ? null : host.node();
     }
 
     private void work() {
@@ -105,7 +123,7 @@ final class SimCaller {
         final Kind kind = random.happens(0.4) ? Kind.READ : Kind.WRITE;
         final Operation operation = history.begin(ID, kind, register, lastSeen[register]);
         final BalsaClient client = calls.client();
-        final boolean closes = random.happens(CLOSES);
+        final boolean closes = random.happens(CLOSES) || runningNode() != localNode;
         final CompletableFuture<byte[]> answer;
         if (kind == Kind.READ) {
             request.putInt(0, register, ByteOrder.LITTLE_ENDIAN);

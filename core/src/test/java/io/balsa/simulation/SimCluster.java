@@ -190,7 +190,8 @@ final class SimCluster {
     /** Adds users of the blocking client. */
     void addCallers(final int count) {
         for (int i = 1; i <= count; i++) {
-            callers.add(new SimCaller(i, scheduler, random("caller", i), clientNetwork, settings, history));
+            final SimMachine host = i == 1 ? null : machines.get(i % machines.size());
+            callers.add(new SimCaller(i, scheduler, random("caller", i), clientNetwork, settings, history, host));
         }
     }
 

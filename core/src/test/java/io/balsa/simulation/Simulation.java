@@ -31,6 +31,7 @@ final class Simulation {
     private final @Nullable ZoneOperator zoneOperator;
     private final @Nullable WitnessOperator witnessOperator;
     private final @Nullable Priorities priorities;
+    private final @Nullable ComparisonChecker comparisons;
 
     /**
      * Prepares a run.
@@ -67,6 +68,10 @@ final class Simulation {
         priorities = plan.prefersALeader() ? new Priorities(nodeCount, cluster.random("priorities", 0)) : null;
         if (priorities != null) {
             cluster.usePriorities(priorities);
+        }
+        comparisons = plan.isTyped() ? new ComparisonChecker(cluster) : null;
+        if (comparisons != null) {
+            cluster.host(comparisons);
         }
         if (plan.hasSmallDisks()) {
             cluster.useSmallDisks();
@@ -120,24 +125,31 @@ final class Simulation {
         }
     }
 
+    private void runStorm(final BoundedMemoryChecker memory) {
+        if (isQuiet) {
+            settle();
+            final NothingWrongChecker nothingWrong = new NothingWrongChecker(cluster);
+            cluster.scheduler().runUntil(stormNs);
+            nothingWrong.check();
+        }
+        while (cluster.scheduler().nowNs() < stormNs) {
+            cluster.scheduler().runUntil(cluster.scheduler().nowNs() + LOOK_NS);
+            memory.checkInStorm();
+            cluster.requests().check();
+            cluster.actingLeader().check();
+            if (comparisons != null) {
+                comparisons.look();
+            }
+        }
+    }
+
     /** Runs to the end, or to the first violation. */
     RunResult run() {
         final BoundedMemoryChecker memory = new BoundedMemoryChecker(cluster);
         SimViolation violation = null;
         try {
             cluster.start();
-            if (isQuiet) {
-                settle();
-                final NothingWrongChecker nothingWrong = new NothingWrongChecker(cluster);
-                cluster.scheduler().runUntil(stormNs);
-                nothingWrong.check();
-            }
-            while (cluster.scheduler().nowNs() < stormNs) {
-                cluster.scheduler().runUntil(cluster.scheduler().nowNs() + LOOK_NS);
-                memory.checkInStorm();
-                cluster.requests().check();
-                cluster.actingLeader().check();
-            }
+            runStorm(memory);
             injector.calm();
             final AddressSettings addresses = cluster.settings().addresses();
             if (addresses != null) {
@@ -161,6 +173,9 @@ final class Simulation {
             }
             final LivenessChecker liveness = new LivenessChecker(cluster);
             liveness.run();
+            if (comparisons != null) {
+                comparisons.check();
+            }
             memory.check();
             if (addresses != null) {
                 new AddressChecker(cluster, addresses).checkDisks();

@@ -43,6 +43,7 @@
  *   FullDisksChecker     in plan full, after the faults: some disks stay full, and the cluster rejects writes but continues otherwise
  *   RejectedSnapshotChecker  in a fifth of these runs instead: a node cannot install any snapshot, and the others do not keep their logs for it
  *   ActingLeaderChecker  in plan listeners: at most one node is told that it is leader
+ *   ComparisonChecker    in plan typed: the nodes report a replica that differs, and no other one
  *   AddressChecker       in plan move: all members know the current addresses, even after a power cut
  *   LivenessChecker      in the calm: all nodes must work and agree within a time limit, also with a new client
  *   NothingWrongChecker  in the calm: no election, lost connection or unknown result without a cause
@@ -59,10 +60,12 @@
  *   <li>Most plans have one theme. Plan {@code any} mixes parts of all plans, to find bugs that need several kinds of faults.
  *   <li>In plan {@code calm}, there are no faults, so there must also be no election. In some of its runs, commands and queries are slow.
  *   <li>In plan {@code callers}, the writing clients are threads that use {@link io.balsa.client.BalsaClient}. They often give up, so there
- *       are no swaps: the history could not be checked.
+ *       are no swaps: the history could not be checked. Some of them live in the process of a node.
  *   <li>Plan {@code log} tests the log of one node without a cluster. {@link io.balsa.simulation.LogRun} ends its process, cuts its power
  *       and damages its files hundreds of times per second. {@link io.balsa.simulation.LogModel} knows which entries the log must have.
  *   <li>In plan {@code listeners}, the nodes have leadership listeners and use leases. All have the same election timeout.
+ *   <li>In plan {@code preferred}, the nodes have priorities as leaders. In some runs, their lists differ.
+ *   <li>In plan {@code typed}, the state machine is a {@link io.balsa.typed.TypedStateMachine}, and the nodes often compare their states.
  *   <li>In plan {@code join}, only some of the nodes form the first cluster, and the others are added. Some first members lose their disk, and
  *       start before the others.
  *   <li>In plan {@code move}, nodes join and move without new settings for the others: also with an empty disk, all at once, and while

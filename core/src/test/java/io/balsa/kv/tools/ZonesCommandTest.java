@@ -21,13 +21,13 @@ class ZonesCommandTest {
 
     @Test
     void shouldAcceptWritesWithoutAZoneAfterTheRuleIsLifted() {
-        try (InProcessNodes nodes =
-                new InProcessNodes(folder, 11, 3, (nodeId, config) -> config.set(NodeSetting.ZONE, nodeId == 3 ? 2 : 1))) {
+        try (InProcessNodes nodes = new InProcessNodes(
+                folder, 11, 3, (nodeId, config) -> config.set(NodeSetting.ZONE, nodeId == 3 ? 2 : 1))) {
             assertThat(cluster(nodes, "lead 1")).startsWith("0 ");
             // The leader rejects the rule until it knows the zones of all members.
             Spin.until(() -> cluster(nodes, "zones require").startsWith("0 commits need two zones: "));
-            assertThat(nodes.node(1).status().membership().needsTwoZones()).isTrue();
-            assertThat(cluster(nodes, "status")).contains("two zones");
+            Spin.until(() -> nodes.node(1).status().membership().needsTwoZones());
+            assertThat(cluster(nodes, "status")).contains("Commits need two zones: nodes by zone={1=[1, 2], 2=[3]}");
             nodes.node(3).close();
 
             assertThat(cluster(nodes, "zones lift")).startsWith("0 commits need only a majority: ");
