@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -70,7 +69,7 @@ public final class Comparison {
         final List<Contest> contests = plan.benchmarks().stream()
                 .map(benchmark -> new Contest(benchmark, List.of(armA, armB)))
                 .toList();
-        final int fewest = plan.fewestBlocks();
+        final int fewest = plan.fewestBlocks(plan.question());
         final ComparisonRecord begun = begin(kind, of(armA), of(armB), fewest, remarks);
         session.run(
                 new ForkSchedule(contests, startedAt.toEpochMilli()),
@@ -84,36 +83,24 @@ public final class Comparison {
 
     /**
      * Continues a comparison of the same two builds and judges all of its forks. The same question is then tested again, with a stricter
-     * limit; see {@link io.balsa.compare.verdict.Question}. Benchmarks whose result is precise enough do not run again.
+     * limit; see {@link io.balsa.compare.verdict.Question}. {@link Continuation} selects the benchmarks that run again.
      */
     public ComparisonRecord resume(final Arm armA, final Arm armB, final Progress progress)
             throws IOException, InterruptedException {
-        final ComparisonRecord before = directory.read();
-        final ComparisonRecord begun =
-                before.asking(before.question().atLook(before.question().look() + 1));
         ForkFile.dropUnfinishedLine(directory.forksFile());
         earlier.addAll(directory.readForks());
-        final Predicate<List<ForkRecord>> isKnown = forks -> ForkPairs.of(forks, armA.name(), armB.name()).stream()
-                .allMatch(pairs -> Precision.suffices(pairs, begun.question()));
-        final List<Contest> open = plan.benchmarks().stream()
-                .filter(benchmark -> !isKnown.test(earlierOf(benchmark.key())))
+        final Continuation next = new Continuation(directory.read(), earlier, plan);
+        final List<Contest> open = next.open().stream()
                 .map(benchmark -> new Contest(benchmark, List.of(armA, armB)))
                 .toList();
         final ForkSession session = session(progress);
-        if (!open.isEmpty()) {
-            session.run(new ForkSchedule(open, Instant.now().toEpochMilli()), 1, plan.seconds(), forks -> {
-                final List<ForkRecord> all =
-                        new ArrayList<>(earlierOf(forks.get(0).key()));
-                all.addAll(forks);
-                return isKnown.test(all);
-            });
-        }
+        session.run(
+                new ForkSchedule(open, Instant.now().toEpochMilli()),
+                next.fewestBlocks(),
+                plan.seconds(),
+                forks -> next.isKnown(forks.get(0).key(), forks));
         progress.finish();
-        return judge(begun, session.forks());
-    }
-
-    private List<ForkRecord> earlierOf(final String key) {
-        return earlier.stream().filter(fork -> fork.key().equals(key)).toList();
+        return judge(next.record(), session.forks());
     }
 
     /** Runs two identical arms and a slower one in turns, and judges the identical ones. */

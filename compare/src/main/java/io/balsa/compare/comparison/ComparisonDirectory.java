@@ -62,7 +62,7 @@ public final class ComparisonDirectory {
     }
 
     /**
-     * Returns the latest comparison of two builds with the same settings.
+     * Returns the latest comparison of two builds with the same settings. Tests of the machine have other arms, and are ignored.
      *
      * @param comparisons parent directory of all comparisons
      * @param builds digests of the builds, as {@link #writeBuilds} saved them
@@ -83,6 +83,7 @@ public final class ComparisonDirectory {
         for (final Path path : all) {
             final ComparisonDirectory directory = new ComparisonDirectory(path);
             if (Files.readString(path.resolve(BUILDS)).equals(builds)
+                    && directory.read().kind() == ComparisonRecord.Kind.BRANCHES
                     && withoutTime(directory.read().settings()).equals(withoutTime(settings))) {
                 return Optional.of(directory);
             }

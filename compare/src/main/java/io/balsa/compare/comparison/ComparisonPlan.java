@@ -26,12 +26,12 @@ public record ComparisonPlan(
      * Returns the minimum number of pairs that can show a change. If all {@code n} pairs agree, the signed-rank test gives {@code p = 2^(1
      * - n)}. This must be small enough for the first step of Holm's adjustment over all verdicts.
      */
-    int fewestBlocks() {
+    int fewestBlocks(final Question asked) {
         final int verdicts = benchmarks.stream()
                 .mapToInt(plan -> plan.mode() == ForkPlan.Mode.SAMPLE ? SAMPLED_VERDICTS : 1)
                 .sum();
         int pairs = FEWEST_BLOCKS;
-        while (verdicts * Math.scalb(1.0, 1 - pairs) > question.alpha()) {
+        while (verdicts * Math.scalb(1.0, 1 - pairs) > asked.alpha()) {
             pairs++;
         }
         return pairs;
@@ -39,7 +39,7 @@ public record ComparisonPlan(
 
     /** Returns the approximate maximum duration of a comparison of two arms. */
     public double secondsAtMost() {
-        return Math.max(seconds, secondsOf(2 * fewestBlocks()));
+        return Math.max(seconds, secondsOf(2 * fewestBlocks(question)));
     }
 
     /** Returns the approximate duration of the given number of forks for each benchmark. */

@@ -52,9 +52,7 @@ public final class Judge {
         if (pairs.single() > 0) {
             remarks.add(pairs.single() + " forks without a partner are ignored");
         }
-        return verdict.outcome() == Outcome.INCONCLUSIVE && question.answer(estimate) == Outcome.INCONCLUSIVE
-                ? advise(verdict, estimate, question, remarks)
-                : verdict.with(null, remarks);
+        return advise(verdict, estimate, question, remarks);
     }
 
     /**
@@ -137,16 +135,18 @@ public final class Judge {
         return verdict;
     }
 
-    private static Verdict advise(
+    /** Adds the remarks to a verdict on pairs. If its interval is too wide, also adds how many more pairs it needs. */
+    static Verdict advise(
             final Verdict verdict, final Estimate estimate, final Question question, final List<String> remarks) {
+        if (verdict.outcome() != Outcome.INCONCLUSIVE || question.answer(estimate) != Outcome.INCONCLUSIVE) {
+            return verdict.with(null, remarks);
+        }
         final Integer more = morePairs(estimate, question);
-        remarks.add(
-                0,
-                more == null
-                        ? "more forks would not decide this soon: the interval is too wide, or the effect is too close"
-                                + " to the margin"
-                        : "about " + more + " more forks of each arm would decide this");
-        return verdict.with(more, remarks);
+        final String advice = more == null
+                ? "more forks would not decide this soon: the interval is too wide, or the effect is too close to the"
+                        + " margin"
+                : "about " + more + " more forks of each arm would decide this";
+        return verdict.with(more, List.of(advice)).with(more, remarks);
     }
 
     /**

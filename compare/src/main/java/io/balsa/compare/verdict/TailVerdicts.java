@@ -17,13 +17,11 @@ final class TailVerdicts {
             if (pairs.armA().size() >= SignedRank.fewestPairs(asked.confidence())
                     && percentile.isIn(pairs.armA())
                     && percentile.isIn(pairs.armB())) {
-                verdicts.add(verdict(
-                        pairs.key(),
-                        percentile,
-                        percentile.paired(pairs, asked.confidence()),
-                        percentile.ask(asked),
-                        Stability.defects(pairs, asked.margin()),
-                        List.of()));
+                final Estimate estimate = percentile.paired(pairs, asked.confidence());
+                final Question question = percentile.ask(asked);
+                final Verdict verdict =
+                        verdict(pairs.key(), percentile, estimate, question, Stability.defects(pairs, asked.margin()));
+                verdicts.add(Judge.advise(verdict, estimate, question, List.of()));
             }
         }
         return verdicts;
@@ -44,12 +42,12 @@ final class TailVerdicts {
                     && percentile.isIn(armB)) {
                 final SessionSpread spread = history.spread(key, percentile);
                 verdicts.add(verdict(
-                        key,
-                        percentile,
-                        spread.widen(percentile.unpaired(armA, armB, confidence), confidence),
-                        percentile.ask(Judge.betweenSessions(asked)),
-                        Stability.defects(armA, armB, asked.margin()),
-                        List.of(spread.toString())));
+                                key,
+                                percentile,
+                                spread.widen(percentile.unpaired(armA, armB, confidence), confidence),
+                                percentile.ask(Judge.betweenSessions(asked)),
+                                Stability.defects(armA, armB, asked.margin()))
+                        .with(null, List.of(spread.toString())));
             }
         }
         return verdicts;
@@ -60,8 +58,7 @@ final class TailVerdicts {
             final Percentile percentile,
             final Estimate estimate,
             final Question question,
-            final List<String> defects,
-            final List<String> remarks) {
+            final List<String> defects) {
         final Margin margin = Margin.of(question);
         return new Verdict(
                         key + " " + percentile,
@@ -72,7 +69,6 @@ final class TailVerdicts {
                         margin,
                         null,
                         List.of(percentile + " of B against A: " + estimate, margin.toString()))
-                .doubted(defects)
-                .with(null, remarks);
+                .doubted(defects);
     }
 }

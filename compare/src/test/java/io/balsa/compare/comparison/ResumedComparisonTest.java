@@ -17,9 +17,13 @@ class ResumedComparisonTest {
     private Path comparisons;
 
     private Path compared(final int second, final String builds) throws IOException {
+        return compared(second, builds, ComparisonRecord.Kind.BRANCHES);
+    }
+
+    private Path compared(final int second, final String builds, final ComparisonRecord.Kind kind) throws IOException {
         final ComparisonDirectory directory = ComparisonDirectory.create(
                 comparisons, Instant.parse("2026-11-25T12:00:00Z").plusSeconds(second), "ab");
-        final ComparisonRecord record = SampleForks.begun(ComparisonRecord.Kind.BRANCHES, 6);
+        final ComparisonRecord record = SampleForks.begun(kind, 6);
         directory.write(new ComparisonRecord(
                 record.schemaVersion(),
                 record.id(),
@@ -58,5 +62,14 @@ class ResumedComparisonTest {
                 .isEmpty();
         assertThat(ComparisonDirectory.latest(comparisons.resolve("gone"), "one other", SETTINGS))
                 .isEmpty();
+    }
+
+    @Test
+    void shouldNotContinueATestOfTheMachine() throws IOException {
+        final Path unchanged = compared(1, "one one");
+        compared(2, "one one", ComparisonRecord.Kind.SELF);
+
+        assertThat(ComparisonDirectory.latest(comparisons, "one one", SETTINGS))
+                .hasValueSatisfying(found -> assertThat(found.path()).isEqualTo(unchanged));
     }
 }

@@ -48,6 +48,20 @@ class TailVerdictsTest {
         assertThat(Objects.requireNonNull(little.get(2).estimate()).effect()).isGreaterThan(0.2);
     }
 
+    @Test
+    void shouldAdviseMoreForksWhenAPercentileVariesTooMuch() {
+        final List<ForkRecord> forks = new ArrayList<>();
+        for (int block = 0; block < BLOCKS; block++) {
+            forks.add(fork("A", block, 1));
+            forks.add(fork("B", block, Math.exp(0.12 * (block - 5.5))));
+        }
+
+        final Verdict p99 = Gate.paired(forks, "A", "B", Question.DEFAULT).get(2);
+
+        assertThat(p99.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+        assertThat(p99.morePairs()).isPositive();
+    }
+
     /** Returns two arms. In B, one operation in fifty takes longer by this factor. */
     private List<ForkRecord> forks(final double slowTail) {
         final List<ForkRecord> forks = new ArrayList<>();

@@ -1,0 +1,91 @@
+package io.balsa.compare.comparison;
+
+import io.balsa.compare.fork.ForkPlan;
+import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.verdict.Estimate;
+import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.Precision;
+import io.balsa.compare.verdict.Verdict;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides which forks a comparison needs when it is continued, after its end or after it was killed. */
+final class Continuation {
+    private final ComparisonRecord record;
+    private final List<ForkRecord> earlier;
+    private final ComparisonPlan plan;
+
+    /**
+     * Prepares the next look at a comparison.
+     *
+     * @param earlier the forks that have run
+     * @throws IOException if a fork has failed, because the comparison would stay invalid
+     */
+    Continuation(final ComparisonRecord before, final List<ForkRecord> earlier, final ComparisonPlan plan)
+            throws IOException {
+        final List<String> failures = Judgement.failures(earlier);
+        if (!failures.isEmpty()) {
+            throw new IOException("more forks cannot make this comparison valid: comparison=" + before.id() + ", "
+                    + failures.get(0) + "; compare again without --resume");
+        }
+        record = before.asking(before.question().atLook(before.question().look() + 1));
+        this.earlier = List.copyOf(earlier);
+        this.plan = plan;
+    }
+
+    /** Returns the record, with the question of the next look. */
+    ComparisonRecord record() {
+        return record;
+    }
+
+    /** Returns the benchmarks that need more forks. */
+    List<ForkPlan> open() {
+        return plan.benchmarks().stream()
+                .filter(benchmark -> !isKnown(benchmark.key(), List.of()))
+                .toList();
+    }
+
+    /** Returns the number of blocks that must run even if the time is over. With fewer blocks, a benchmark could not show a change. */
+    int fewestBlocks() {
+        final int fewestPairs = open().stream()
+                .mapToInt(benchmark -> pairs(benchmark.key(), List.of())
+                        .map(pairs -> pairs.armA().size())
+                        .orElse(0))
+                .min()
+                .orElse(0);
+        return Math.max(1, plan.fewestBlocks(record.question()) - fewestPairs);
+    }
+
+    /** Returns whether a benchmark has enough forks: its result is precise, and it has as many as the last verdicts advised. */
+    boolean isKnown(final String key, final List<ForkRecord> added) {
+        return pairs(key, added)
+                .filter(pairs -> pairs.armA().size() >= advisedPairs(key))
+                .filter(pairs -> Precision.suffices(pairs, record.question()))
+                .isPresent();
+    }
+
+    private Optional<ForkPairs> pairs(final String key, final List<ForkRecord> added) {
+        final List<ForkRecord> forks = Stream.concat(earlier.stream(), added.stream())
+                .filter(fork -> fork.key().equals(key))
+                .toList();
+        return ForkPairs.of(forks, record.armA().name(), record.armB().name()).stream()
+                .findFirst();
+    }
+
+    /** Includes the verdicts on percentiles. Their keys are the benchmark's key, a space and the percentile. */
+    private int advisedPairs(final String key) {
+        return record.verdicts().stream()
+                .filter(verdict -> (verdict.key() + " ").startsWith(key + " "))
+                .mapToInt(Continuation::advisedPairs)
+                .max()
+                .orElse(0);
+    }
+
+    private static int advisedPairs(final Verdict verdict) {
+        final Estimate estimate = verdict.estimate();
+        final Integer more = verdict.morePairs();
+        return estimate == null || more == null ? 0 : estimate.n() + more;
+    }
+}

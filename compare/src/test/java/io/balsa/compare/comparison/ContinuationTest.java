@@ -1,0 +1,101 @@
+package io.balsa.compare.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.compare.comparison.ComparisonRecord.Kind;
+import io.balsa.compare.fork.ForkPlan;
+import io.balsa.compare.fork.ForkRecord;
+import io.balsa.compare.verdict.ForkPairs;
+import io.balsa.compare.verdict.NoiseHistory;
+import io.balsa.compare.verdict.Outcome;
+import io.balsa.compare.verdict.Precision;
+import io.balsa.compare.verdict.Question;
+import io.balsa.compare.verdict.Verdict;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Tests which forks run when a comparison is continued. */
+class ContinuationTest {
+    private static final ComparisonRecord BEGUN = SampleForks.begun(Kind.BRANCHES, 6);
+
+    private static ComparisonPlan plan(final String... benchmarks) {
+        return new ComparisonPlan(
+                Stream.of(benchmarks)
+                        .map(text -> ForkPlan.parse(text, 14, 10, 100))
+                        .toList(),
+                60,
+                Question.DEFAULT,
+                Map.of());
+    }
+
+    @Test
+    void shouldRunABenchmarkWhenTheComparisonWasKilledBeforeItsFirstFork() throws IOException {
+        final Continuation next = new Continuation(BEGUN, SampleForks.pairs(1, 1), plan("Log.append", "Log.read"));
+
+        assertThat(next.open()).extracting(ForkPlan::key).containsExactly("Log.append", "Log.read");
+    }
+
+    /** At the second look, one verdict needs seven pairs. */
+    @Test
+    void shouldRunEnoughBlocksForAResultWhenTheComparisonWasKilledEarly() throws IOException {
+        assertThat(new Continuation(BEGUN, SampleForks.pairs(2, 1), plan("Log.append")).fewestBlocks())
+                .isEqualTo(5);
+        assertThat(new Continuation(BEGUN, SampleForks.pairs(9, 1), plan("Log.append")).fewestBlocks())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void shouldNotRunABenchmarkWhenItsResultIsPreciseAndClear() throws IOException {
+        final List<ForkRecord> forks = around(1, 0, 12);
+
+        assertThat(new Continuation(judged(forks), forks, plan("Log.append")).open())
+                .isEmpty();
+    }
+
+    @Test
+    void shouldRunTheAdvisedForksWhenAPreciseResultIsCloseToTheMargin() throws IOException {
+        final List<ForkRecord> forks = around(1.045, 0, 12);
+        final Verdict verdict = judged(forks).verdicts().get(0);
+        final int more = Objects.requireNonNull(verdict.morePairs());
+
+        final Continuation next = new Continuation(judged(forks), forks, plan("Log.append"));
+
+        assertThat(verdict.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+        assertThat(Precision.suffices(
+                        ForkPairs.of(forks, "A", "B").get(0), next.record().question()))
+                .isTrue();
+        assertThat(next.open()).hasSize(1);
+        assertThat(next.isKnown("Log.append", around(1.045, 12, more - 1))).isFalse();
+        assertThat(next.isKnown("Log.append", around(1.045, 12, more))).isTrue();
+    }
+
+    @Test
+    void shouldRefuseWhenAForkHasFailed() {
+        final List<ForkRecord> forks = SampleForks.pairs(6, 1);
+        forks.add(SampleForks.fork(6, "A", 100, "the fork ended with 137"));
+
+        assertThatThrownBy(() -> new Continuation(BEGUN, forks, plan("Log.append")))
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll("the fork ended with 137", "compare again without --resume");
+    }
+
+    private static ComparisonRecord judged(final List<ForkRecord> forks) {
+        return Judgement.of(BEGUN, forks, NoiseHistory.NONE);
+    }
+
+    /** Returns pairs whose ratios differ from the slowdown by up to 1.4%. */
+    private static List<ForkRecord> around(final double slowdown, final int firstBlock, final int blocks) {
+        final List<ForkRecord> forks = new ArrayList<>();
+        for (int block = firstBlock; block < firstBlock + blocks; block++) {
+            forks.add(SampleForks.fork(block, "A", 100, null));
+            forks.add(SampleForks.fork(block, "B", 100 * slowdown + 0.25 * (block % 12 - 5.5), null));
+        }
+        return forks;
+    }
+}
