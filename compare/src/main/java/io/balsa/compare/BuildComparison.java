@@ -105,35 +105,41 @@ public final class BuildComparison {
 
     private List<ForkPlan> choose(final List<JmhBenchmark> all, final List<String> wanted) {
         final BenchmarkChoice choice = new BenchmarkChoice(all);
-        final Map<String, ForkPlan> plans = new LinkedHashMap<>();
-        for (final String one : wanted.isEmpty() ? List.of("") : wanted) {
-            choice.find(one, effort).forEach(plan -> plans.put(plan.key(), plan));
-        }
-        return List.copyOf(plans.values());
+        return ForkPlan.distinct((wanted.isEmpty() ? List.of("") : wanted)
+                .stream().flatMap(one -> choice.find(one, effort).stream()).toList());
     }
 
-    /** Leaves out benchmarks that the older build does not have. */
-    private static List<ForkPlan> common(
+    /**
+     * Leaves out benchmarks that the older build does not have, or has with other parameters. JMH ignores the value of an unknown
+     * parameter, so the two builds would do different work.
+     */
+    static List<ForkPlan> common(
             final List<ForkPlan> chosen,
             final List<JmhBenchmark> earlier,
             final String label,
             final List<String> remarks)
             throws IOException {
-        final Map<Boolean, List<ForkPlan>> known = chosen.stream()
-                .collect(Collectors.partitioningBy(plan -> earlier.stream()
-                        .anyMatch(benchmark -> ("." + benchmark.name()).endsWith("." + plan.benchmark()))));
-        final List<String> added = known.getOrDefault(false, List.of()).stream()
+        final List<ForkPlan> common = chosen.stream()
+                .filter(plan -> earlier.stream().anyMatch(benchmark -> runs(benchmark, plan)))
+                .toList();
+        final String added = chosen.stream()
+                .filter(plan -> !common.contains(plan))
                 .map(ForkPlan::benchmark)
                 .distinct()
-                .toList();
-        if (known.getOrDefault(true, List.of()).isEmpty()) {
-            throw new IOException("nothing to compare: the older build has none of these benchmarks: build=" + label
-                    + ", missing=" + String.join(", ", added));
+                .collect(Collectors.joining(", "));
+        if (common.isEmpty()) {
+            throw new IOException("nothing to compare: the older build has none of these benchmarks with the same"
+                    + " parameters: build=" + label + ", missing=" + added);
         }
         if (!added.isEmpty()) {
-            remarks.add("new, so not compared: " + String.join(", ", added));
+            remarks.add("new or with other parameters, so not compared: " + added);
         }
-        return known.getOrDefault(true, List.of());
+        return common;
+    }
+
+    private static boolean runs(final JmhBenchmark benchmark, final ForkPlan plan) {
+        return ("." + benchmark.name()).endsWith("." + plan.benchmark())
+                && benchmark.parameters().keySet().equals(plan.parameters().keySet());
     }
 
     ComparisonPlan plan(final List<ForkPlan> benchmarks) {

@@ -23,9 +23,10 @@ public final class ComparisonPlans {
      */
     public static ComparisonPlan of(final BenchSettings settings) {
         return new ComparisonPlan(
-                Stream.of(settings.text(BenchSetting.COMPARE_BENCHMARKS).split(";", -1))
-                        .map(text -> forkPlan(text.strip(), settings))
-                        .toList(),
+                ForkPlan.distinct(
+                        Stream.of(settings.text(BenchSetting.COMPARE_BENCHMARKS).split(";", -1))
+                                .map(text -> forkPlan(text.strip(), settings))
+                                .toList()),
                 SECONDS_PER_MINUTE * settings.seconds(BenchSetting.COMPARE_MINUTES),
                 Question.ofPercent(settings.seconds(BenchSetting.COMPARE_MARGIN)),
                 settings.of("compare"));

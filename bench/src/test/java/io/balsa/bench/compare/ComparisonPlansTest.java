@@ -23,6 +23,15 @@ class ComparisonPlansTest {
                 .containsExactly(14, 14);
     }
 
+    @Test
+    void shouldRunABenchmarkOnceWhenItIsNamedSeveralTimes() throws ProfileException {
+        final BenchSettings settings = BenchSettings.of(Map.of("compare.benchmarks", "A.a; B.b; A.a@sample; B.b; A.a"));
+
+        assertThat(ComparisonPlans.of(settings).benchmarks())
+                .extracting(ForkPlan::text)
+                .containsExactly("A.a@sample", "B.b");
+    }
+
     private static List<Integer> warmUps(final Map<String, String> settings) throws ProfileException {
         return ComparisonPlans.of(BenchSettings.of(settings)).benchmarks().stream()
                 .map(ForkPlan::warmupIterations)

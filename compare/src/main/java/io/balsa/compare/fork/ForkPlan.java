@@ -1,5 +1,7 @@
 package io.balsa.compare.fork;
 
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -79,6 +81,13 @@ public record ForkPlan(
                     pair.substring(equals + 1).strip());
         }
         return parameters;
+    }
+
+    /** Returns one plan per {@link #key}, because an arm runs a benchmark once in a block. A plan that samples operations is preferred. */
+    public static List<ForkPlan> distinct(final List<ForkPlan> plans) {
+        final Map<String, ForkPlan> byKey = new LinkedHashMap<>();
+        plans.forEach(plan -> byKey.merge(plan.key(), plan, (one, other) -> one.mode == Mode.SAMPLE ? one : other));
+        return List.copyOf(byKey.values());
     }
 
     /** Returns class, method and parameters, as {@link ForkRecord#key} does. */
