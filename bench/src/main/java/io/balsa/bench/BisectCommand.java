@@ -72,6 +72,9 @@ final class BisectCommand implements Callable<Integer> {
         final Suite suite = Suite.find(home, comparisons);
         final ArmBuilder builder = new ArmBuilder(suite, System.out::println);
         final List<String> commits = builder.between(good, bad);
+        if (builder.resolve(bad).equals(suite.environment().commit())) {
+            options.checkBenchmarks(settings);
+        }
         final Arm armA = builder.build("A", good);
         final SideBySide sides = new SideBySide(suite, ComparisonPlans.of(settings), comparisons);
         final Judge judge = (commit, left) -> {

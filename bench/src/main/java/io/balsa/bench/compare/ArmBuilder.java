@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -62,20 +63,29 @@ public final class ArmBuilder {
     }
 
     /**
-     * Returns the commits after {@code from} up to and including {@code to}, along the first parents, oldest first.
+     * Returns the commits after {@code from} up to and including {@code to}, along the first parents, oldest first. Commits that do not
+     * contain {@code from} are left out: they could be slower only because they lack an improvement.
      *
      * @throws IOException if there are none
      */
     public List<String> between(final String from, final String to) throws IOException {
-        final List<String> commits = git.ask(
-                        "rev-list", "--first-parent", "--reverse", resolve(from) + ".." + resolve(to))
+        final String range = resolve(from) + ".." + resolve(to);
+        final Set<String> descendants = Set.copyOf(commits("--ancestry-path", range));
+        final List<String> commits = commits("--first-parent", range).stream()
+                .filter(descendants::contains)
+                .toList();
+        if (commits.isEmpty()) {
+            throw new IOException("the second commit does not follow the first: from=" + from + ", to=" + to
+                    + "; start at an ancestor, such as the one that git merge-base prints");
+        }
+        return commits;
+    }
+
+    private List<String> commits(final String selection, final String range) {
+        return git.ask("rev-list", "--reverse", selection, range)
                 .orElse("")
                 .lines()
                 .toList();
-        if (commits.isEmpty()) {
-            throw new IOException("no commits in this range: from=" + from + ", to=" + to);
-        }
-        return commits;
     }
 
     /** Returns a commit's short name and subject. */
