@@ -3,9 +3,11 @@ package io.balsa.bench;
 import io.balsa.bench.history.HistoryRecorder;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.compare.environment.EnvironmentReader;
+import io.balsa.compare.history.Ancestry;
 import io.balsa.compare.history.HistoryFile;
 import io.balsa.compare.history.HistoryRecord;
 import io.balsa.compare.history.MetricHistory;
+import io.balsa.compare.platform.Git;
 import io.balsa.compare.report.TextTables;
 import io.balsa.compare.report.history.HistoryPage;
 import io.balsa.compare.report.history.HistoryTables;
@@ -85,7 +87,8 @@ final class HistoryCommand implements Callable<Integer> {
         final String machine = fingerprint == null
                 ? EnvironmentReader.read(home, home, List.of()).fingerprint()
                 : fingerprint;
-        final List<MetricHistory> shown = MetricHistory.of(on(machine, all), wanted);
+        final Ancestry ancestry = Ancestry.of(new Git(home), all);
+        final List<MetricHistory> shown = MetricHistory.of(on(machine, all), wanted, ancestry);
         for (final MetricHistory history : shown) {
             System.out.println(TextTables.render(HistoryTables.points(history)));
         }
@@ -95,7 +98,7 @@ final class HistoryCommand implements Callable<Integer> {
                         : HistoryTables.changesInWords(shown));
         if (html) {
             final List<MetricHistory> drawn =
-                    MetricHistory.of(fingerprint == null ? all : on(fingerprint, all), wanted);
+                    MetricHistory.of(fingerprint == null ? all : on(fingerprint, all), wanted, ancestry);
             System.out.println("page: "
                     + HistoryPage.write(results, drawn).toAbsolutePath().normalize());
         }
@@ -109,14 +112,9 @@ final class HistoryCommand implements Callable<Integer> {
      */
     static Path draw(final Path home) throws IOException {
         final Path results = home.resolve("results");
-        return HistoryPage.write(
-                results,
-                MetricHistory.of(
-                        new HistoryFile(results)
-                                .read().stream()
-                                        .filter(record -> !record.dirty())
-                                        .toList(),
-                        metric -> true));
+        final List<HistoryRecord> clean = new HistoryFile(results)
+                .read().stream().filter(record -> !record.dirty()).toList();
+        return HistoryPage.write(results, MetricHistory.of(clean, metric -> true, Ancestry.of(new Git(home), clean)));
     }
 
     private void add(final HistoryRecorder recorder, final HistoryFile file, final RunDirectory run)

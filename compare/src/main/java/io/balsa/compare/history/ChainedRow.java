@@ -18,7 +18,7 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
  * measurement. The row therefore does not show how the machine changed between the measurements.
  *
  * @param points one point per commit, in order
- * @param steps the change from each commit to the next linked commit
+ * @param steps the change to each commit from its latest linked ancestor
  */
 record ChainedRow(List<Point> points, List<Step> steps) {
     /** Half the width of a 95% interval, in standard errors. */
@@ -31,7 +31,7 @@ record ChainedRow(List<Point> points, List<Step> steps) {
             Comparator.comparing(point -> point.record().measuredAt());
 
     /**
-     * A change from one commit to the next.
+     * A change from a commit to a descendant.
      *
      * @param from index of the earlier commit's point
      * @param to index of the later commit's point
@@ -46,7 +46,7 @@ record ChainedRow(List<Point> points, List<Step> steps) {
      * @param question provides the margin
      * @param measured at least one point, in the order of the commits
      */
-    static ChainedRow of(final Question question, final List<Point> measured) {
+    static ChainedRow of(final Question question, final List<Point> measured, final Ancestry ancestry) {
         final CommitChain chain = CommitChain.of(measured);
         final Map<String, Point> latest = new LinkedHashMap<>();
         for (final Point point : measured) {
@@ -64,7 +64,10 @@ record ChainedRow(List<Point> points, List<Step> steps) {
                     i == 0 || others.containsKey(CommitChain.nameOf(commits.get(i - 1)))));
             for (int from = i - 1; from >= 0; from--) {
                 final Effect earlier = others.get(CommitChain.nameOf(commits.get(from)));
-                if (earlier != null) {
+                if (earlier != null
+                        && ancestry.mayPrecede(
+                                commits.get(from).record().commit(),
+                                commits.get(i).record().commit())) {
                     steps.add(step(from, i, earlier, question));
                     break;
                 }

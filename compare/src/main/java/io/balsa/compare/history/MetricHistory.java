@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param changes changes of the level, in the same order
  */
 public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
-    private static final Comparator<HistoryRecord> ORDER =
-            Comparator.comparing(HistoryRecord::orderedBy).thenComparing(HistoryRecord::measuredAt);
-
     /** The accepted probability of a false alarm: the history blames a commit although the speed of the code did not change. */
     private static final double ALPHA = 0.05;
 
@@ -91,11 +88,16 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
      *
      * @param records measurements, in any order
      * @param wanted selects metrics by name
+     * @param ancestry the order of the commits; a commit is compared only with its ancestors
      * @return rows by machine, then in the order in which the metrics first appear
      */
-    public static List<MetricHistory> of(final List<HistoryRecord> records, final Predicate<String> wanted) {
+    public static List<MetricHistory> of(
+            final List<HistoryRecord> records, final Predicate<String> wanted, final Ancestry ancestry) {
+        final Comparator<HistoryRecord> order = Comparator.comparing(HistoryRecord::orderedBy)
+                .thenComparingInt(record -> ancestry.depth(record.commit()))
+                .thenComparing(HistoryRecord::measuredAt);
         final Map<Key, List<Point>> rows = new LinkedHashMap<>();
-        for (final HistoryRecord record : records.stream().sorted(ORDER).toList()) {
+        for (final HistoryRecord record : records.stream().sorted(order).toList()) {
             for (final Figure figure : record.figures()) {
                 if (wanted.test(figure.metric())) {
                     rows.computeIfAbsent(Key.of(record, figure), none -> new ArrayList<>())
@@ -105,7 +107,8 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
         }
         final Map<Key, ChainedRow> chained = new LinkedHashMap<>();
         rows.forEach((key, points) -> ForkFigures.quantityOf(key.metric())
-                .ifPresent(quantity -> chained.put(key, ChainedRow.of(quantity.ask(Question.DEFAULT), points))));
+                .ifPresent(
+                        quantity -> chained.put(key, ChainedRow.of(quantity.ask(Question.DEFAULT), points, ancestry))));
         final Set<Step> certain = certain(chained.values());
         return rows.entrySet().stream()
                 .sorted(Comparator.comparing(row -> row.getKey().fingerprint()))

@@ -15,7 +15,8 @@
  * another one. {@link io.balsa.compare.history.CommitChain} links the effects of such comparisons, which do not depend on changes in the
  * machine's speed. A commit is blamed if the change is larger than the margin of a comparison. The change must also be significant after
  * Holm's adjustment over all figures. If the code did not change, the probability that any commit is blamed is at most 5%.
- * {@code BlameTest} checks this.
+ * {@code BlameTest} checks this. A commit is compared only with its ancestors, never with another branch
+ * ({@link io.balsa.compare.history.Ancestry}).
  *
  * <p>Runs are never measured together. For runs, a change is reported only if it exceeds 10% and lasts for at least three runs. No commit
  * is blamed for them.

@@ -59,7 +59,7 @@ class BlameTest {
         }
 
         assertThat(blamed()).isEmpty();
-        assertThat(MetricHistory.of(records, metric -> true))
+        assertThat(MetricHistory.of(records, metric -> true, Ancestry.UNKNOWN))
                 .extracting(history -> history.key().java())
                 .contains("17.0.15", "25.0.1");
     }
@@ -71,8 +71,8 @@ class BlameTest {
             compare(random, 0, commit, "17.0.15+6");
         }
 
-        final MetricHistory history =
-                MetricHistory.of(records, "fork.Log.append.time"::equals).get(0);
+        final MetricHistory history = MetricHistory.of(records, "fork.Log.append.time"::equals, Ancestry.UNKNOWN)
+                .get(0);
 
         assertThat(history.points()).hasSize(GUILTY);
         final double last = history.points().get(GUILTY - 1).figure().value();
@@ -86,14 +86,14 @@ class BlameTest {
         compare(random, 0, 1, "17.0.15+6");
         compare(random, 2, 3, "17.0.15+6");
 
-        final MetricHistory history =
-                MetricHistory.of(records, "fork.Log.append.time"::equals).get(0);
+        final MetricHistory history = MetricHistory.of(records, "fork.Log.append.time"::equals, Ancestry.UNKNOWN)
+                .get(0);
 
         assertThat(history.points()).extracting(MetricHistory.Point::isJoined).containsExactly(true, true, false, true);
     }
 
     private List<String> blamed() {
-        return MetricHistory.of(records, metric -> true).stream()
+        return MetricHistory.of(records, metric -> true, Ancestry.UNKNOWN).stream()
                 .flatMap(history -> history.changes().stream()
                         .filter(Change::isOfCommit)
                         .map(change ->

@@ -21,7 +21,7 @@ class MetricHistoryTest {
     }
 
     private static MetricHistory of(final String metric) {
-        return MetricHistory.of(clean(), metric::equals).stream()
+        return MetricHistory.of(clean(), metric::equals, Ancestry.UNKNOWN).stream()
                 .filter(history -> history.key().fingerprint().equals(SampleHistory.MACHINE))
                 .findFirst()
                 .orElseThrow();
@@ -29,7 +29,8 @@ class MetricHistoryTest {
 
     @Test
     void shouldCreateOneRowPerMachine() {
-        final List<MetricHistory> histories = MetricHistory.of(clean(), SampleHistory.THROUGHPUT::equals);
+        final List<MetricHistory> histories =
+                MetricHistory.of(clean(), SampleHistory.THROUGHPUT::equals, Ancestry.UNKNOWN);
 
         assertThat(histories)
                 .extracting(history -> history.key().fingerprint())
@@ -42,7 +43,7 @@ class MetricHistoryTest {
         final List<HistoryRecord> shuffled = new ArrayList<>(clean());
         Collections.shuffle(shuffled, new Random(3));
 
-        assertThat(MetricHistory.of(shuffled, SampleHistory.TIME::equals))
+        assertThat(MetricHistory.of(shuffled, SampleHistory.TIME::equals, Ancestry.UNKNOWN))
                 .singleElement()
                 .extracting(MetricHistory::points)
                 .isEqualTo(of(SampleHistory.TIME).points());
@@ -89,7 +90,9 @@ class MetricHistoryTest {
                     List.of(new Figure("limit", "ms", Better.LESS, value, null, 1))));
         }
 
-        assertThat(MetricHistory.of(records, metric -> true).get(0).changes())
+        assertThat(MetricHistory.of(records, metric -> true, Ancestry.UNKNOWN)
+                        .get(0)
+                        .changes())
                 .singleElement()
                 .matches(change -> !change.isOfCommit())
                 .extracting(Change::at)

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.balsa.browser.Browser;
 import io.balsa.browser.PageCheck;
+import io.balsa.compare.history.Ancestry;
 import io.balsa.compare.history.MetricHistory;
 import io.balsa.compare.history.MetricHistory.Change;
 import io.balsa.compare.history.SampleHistory;
@@ -47,7 +48,8 @@ class HistoryPageTest {
                         SampleHistory.records().stream()
                                 .filter(record -> !record.dirty())
                                 .toList(),
-                        metric -> true));
+                        metric -> true,
+                        Ancestry.UNKNOWN));
         page = Files.readString(file);
         final Matcher data = DATA.matcher(page);
         assertThat(data.find()).isTrue();
@@ -122,14 +124,15 @@ class HistoryPageTest {
     @Test
     void shouldLeaveSpaceForTheSubjectWhenAChangeHasALongText(@TempDir final Path other, @TempDir final Path scratch)
             throws IOException {
-        final List<MetricHistory> unexplained = MetricHistory.of(SampleHistory.records(), metric -> true).stream()
-                .map(history -> new MetricHistory(
-                        history.key(),
-                        history.points(),
-                        history.changes().stream()
-                                .map(change -> new Change(change.at(), change.before(), change.after(), false))
-                                .toList()))
-                .toList();
+        final List<MetricHistory> unexplained =
+                MetricHistory.of(SampleHistory.records(), metric -> true, Ancestry.UNKNOWN).stream()
+                        .map(history -> new MetricHistory(
+                                history.key(),
+                                history.points(),
+                                history.changes().stream()
+                                        .map(change -> new Change(change.at(), change.before(), change.after(), false))
+                                        .toList()))
+                        .toList();
 
         try (Browser browser = Browser.open(HistoryPage.write(other, unexplained), scratch)) {
             assertThat(browser.evaluate(LAST_COLUMN).asInt()).isGreaterThan(150);

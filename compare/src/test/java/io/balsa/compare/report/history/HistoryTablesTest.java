@@ -2,6 +2,7 @@ package io.balsa.compare.report.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.compare.history.Ancestry;
 import io.balsa.compare.history.Figure.Better;
 import io.balsa.compare.history.HistoryRecord;
 import io.balsa.compare.history.MetricHistory;
@@ -14,7 +15,8 @@ import org.junit.jupiter.api.Test;
 
 class HistoryTablesTest {
     private static MetricHistory of(final String metric) {
-        return MetricHistory.of(SampleHistory.records(), metric::equals).get(0);
+        return MetricHistory.of(SampleHistory.records(), metric::equals, Ancestry.UNKNOWN)
+                .get(0);
     }
 
     @Test

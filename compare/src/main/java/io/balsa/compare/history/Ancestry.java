@@ -1,0 +1,67 @@
+package io.balsa.compare.history;
+
+import io.balsa.compare.platform.Git;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Knows which commits descend from which. The times of the commits do not show this: branches exist at the same time, and a rebase gives
+ * many commits the same second.
+ */
+public final class Ancestry {
+    /** Knows no commit. */
+    public static final Ancestry UNKNOWN = new Ancestry();
+
+    private final Map<String, List<String>> parents = new HashMap<>();
+    private final Map<String, Integer> depths = new HashMap<>();
+
+    private Ancestry() {}
+
+    /** Reads the ancestors of the measured commits. Commits that the repository does not have stay unknown. */
+    public static Ancestry of(final Git git, final List<HistoryRecord> records) {
+        final String[] command = Stream.concat(
+                        Stream.of("rev-list", "--topo-order", "--reverse", "--parents", "--ignore-missing"),
+                        records.stream()
+                                .map(HistoryRecord::commit)
+                                .filter(commit -> commit.matches("[0-9a-f]+"))
+                                .distinct())
+                .toArray(String[]::new);
+        final Ancestry ancestry = new Ancestry();
+        git.ask(command).orElse("").lines().forEach(line -> ancestry.add(List.of(line.split(" ", -1))));
+        return ancestry;
+    }
+
+    /** Adds a commit, followed by its parents. The parents must have been added before. */
+    private void add(final List<String> line) {
+        final List<String> own = line.subList(1, line.size());
+        parents.put(line.get(0), own);
+        depths.put(line.get(0), 1 + own.stream().mapToInt(this::depth).max().orElse(0));
+    }
+
+    /** Returns a number that is larger for a commit than for all its ancestors; 0 if the commit is unknown. */
+    int depth(final String commit) {
+        return depths.getOrDefault(commit, 0);
+    }
+
+    /** Returns whether {@code later} is or descends from {@code earlier}; also true if {@code later} is unknown. */
+    boolean mayPrecede(final String earlier, final String later) {
+        final Set<String> seen = new HashSet<>();
+        final Deque<String> next = new ArrayDeque<>(List.of(later));
+        while (!next.isEmpty()) {
+            final String commit = next.remove();
+            if (commit.equals(earlier)) {
+                return true;
+            }
+            if (depth(commit) > depth(earlier) && seen.add(commit)) {
+                next.addAll(parents.getOrDefault(commit, List.of()));
+            }
+        }
+        return !parents.containsKey(later);
+    }
+}
