@@ -4,9 +4,7 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
@@ -32,7 +30,7 @@ public final class AllocationProfiler implements InternalProfiler {
 
     private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
-    private Map<Long, Long> startBytes = Map.of();
+    private ThreadCounts startBytes = new ThreadCounts();
     private long startCollections;
 
     @Override
@@ -49,26 +47,26 @@ public final class AllocationProfiler implements InternalProfiler {
     @Override
     public Collection<? extends Result<?>> afterIteration(
             final BenchmarkParams benchmark, final IterationParams iteration, final IterationResult result) {
-        double bytes = 0;
-        for (final Map.Entry<Long, Long> thread : allocatedByThread().entrySet()) {
-            bytes += Math.max(0, thread.getValue() - startBytes.getOrDefault(thread.getKey(), 0L));
-        }
+        final double bytes = allocatedByThread().since(startBytes).stream()
+                .mapToDouble(counts -> counts[0])
+                .sum();
         final long operations = Math.max(1, result.getMetadata().getAllOps());
         return List.of(
                 new ScalarResult(ALLOCATED, bytes / operations, "B/op", AggregationPolicy.AVG),
                 new ScalarResult(COLLECTIONS, (double) (collections() - startCollections), "", AggregationPolicy.SUM));
     }
 
-    /** Returns the bytes that each other thread has allocated so far, by its id. */
+    /** Returns the bytes that each other thread has allocated so far. */
     @SuppressWarnings("deprecation") // Java 17 has no Thread.threadId.
-    private static Map<Long, Long> allocatedByThread() {
+    private static ThreadCounts allocatedByThread() {
         final long[] ids = THREADS.getAllThreadIds();
         final long[] bytes = THREADS.getThreadAllocatedBytes(ids);
-        final Map<Long, Long> allocated = new HashMap<>();
+        final ThreadCounts allocated = new ThreadCounts();
         for (int i = 0; i < ids.length; i++) {
-            allocated.put(ids[i], bytes[i]);
+            if (ids[i] != Thread.currentThread().getId()) {
+                allocated.put(ids[i], bytes[i]);
+            }
         }
-        allocated.remove(Thread.currentThread().getId());
         return allocated;
     }
 

@@ -20,6 +20,7 @@ public final class ForkHelpers {
             ForkMain.class,
             JmhBenchmark.class,
             PressureProfiler.class,
+            ThreadCounts.class,
             TurnProfiler.class);
 
     private ForkHelpers() {}

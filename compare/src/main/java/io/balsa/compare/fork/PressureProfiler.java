@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.profile.InternalProfiler;
@@ -59,7 +57,7 @@ public final class PressureProfiler implements InternalProfiler {
     private static final long NOT_TOLD = -1;
 
     private long startNs;
-    private Map<String, Schedule> start = Map.of();
+    private ThreadCounts start = new ThreadCounts();
     private long startCpuStallUs;
     private long startIoStallUs;
     private long startSleeps;
@@ -134,25 +132,23 @@ public final class PressureProfiler implements InternalProfiler {
     /**
      * Returns the difference between two sets of statistics for each thread. The thread that wanted the most processor time comes first.
      */
-    private static List<Schedule> between(final Map<String, Schedule> before, final Map<String, Schedule> after) {
-        final List<Schedule> given = new ArrayList<>();
-        after.forEach((thread, now) -> {
-            final Schedule then = before.getOrDefault(thread, new Schedule(0, 0));
-            given.add(new Schedule(now.ranNs() - then.ranNs(), now.queuedNs() - then.queuedNs()));
-        });
-        given.sort(Comparator.comparingLong(Schedule::wantedNs).reversed());
-        return given;
+    private static List<Schedule> between(final ThreadCounts before, final ThreadCounts after) {
+        return after.since(before).stream()
+                .map(counts -> new Schedule(counts[0], counts[1]))
+                .sorted(Comparator.comparingLong(Schedule::wantedNs).reversed())
+                .toList();
     }
 
-    /** Returns the statistics of all threads by id. Compiler threads count as 0. */
-    private static Map<String, Schedule> schedules() {
-        final Map<String, Schedule> all = new HashMap<>();
+    /** Returns the two counters of a {@link Schedule} for all threads. Compiler threads count as 0. */
+    private static ThreadCounts schedules() {
+        final ThreadCounts all = new ThreadCounts();
         try (DirectoryStream<Path> tasks = Files.newDirectoryStream(TASKS)) {
             for (final Path task : tasks) {
-                all.put(task.getFileName().toString(), schedule(task));
+                final Schedule schedule = schedule(task);
+                all.put(Long.parseLong(task.getFileName().toString()), schedule.ranNs(), schedule.queuedNs());
             }
         } catch (final IOException e) {
-            return Map.of();
+            return new ThreadCounts();
         }
         return all;
     }
