@@ -1,5 +1,6 @@
 package io.balsa.bench.profiling;
 
+import io.balsa.compare.fork.ForkMain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ final class ProfileFailure {
     private static final Path PARANOID = Path.of("/proc/sys/kernel/perf_event_paranoid");
     private static final Pattern PERF_EVENTS = Pattern.compile("Perf events unavailable");
     private static final Pattern CAUSE = Pattern.compile(
-            "(Caused by: )?([\\w$]+\\.)+[\\w$]*(Exception|Error)(: .*)?|this build does not have the benchmark.*");
+            "(Caused by: )?([\\w$]+\\.)+[\\w$]*(Exception|Error)(: .*)?|" + Pattern.quote(ForkMain.NO_BENCHMARK));
 
     private ProfileFailure() {}
 

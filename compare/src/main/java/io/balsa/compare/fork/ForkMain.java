@@ -20,6 +20,9 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
  * </ul>
  */
 public final class ForkMain {
+    /** The line that a fork prints if its build lacks the benchmark. */
+    public static final String NO_BENCHMARK = "this build does not have the benchmark; check its name, or leave it out";
+
     /** Separates the parameters of the benchmark from the options of JMH. */
     static final String OPTIONS = "--";
 
@@ -42,7 +45,7 @@ public final class ForkMain {
             run(List.of(arguments));
             code = 0;
         } catch (final NoBenchmarksException e) {
-            System.out.println("this build does not have the benchmark; check its name, or leave it out");
+            System.out.println(NO_BENCHMARK);
         } catch (final RunnerException | CommandLineOptionException | RuntimeException | Error e) {
             e.printStackTrace(System.out);
         }
