@@ -54,7 +54,7 @@ public final class ForkRunner {
         this(ownJar, scratch, MORE_PATIENCE);
     }
 
-    /** Creates a runner. A fork is considered stuck after ten times its planned duration plus {@code morePatience}. */
+    /** Creates a runner. Once a fork has started, it is considered stuck after ten times its planned duration plus {@code morePatience}. */
     public ForkRunner(final Path ownJar, final Path scratch, final Duration morePatience) {
         this.scratch = scratch;
         this.morePatience = morePatience;
@@ -123,9 +123,9 @@ public final class ForkRunner {
             for (int number = 0; number < contest.arms().size(); number++) {
                 processes.add(start(contest, number, turns.seat(number), profilers));
             }
-            final int patienceMs = patienceMs(contest.plan());
+            final int patienceMs = patienceMs(contest.plan(), morePatience);
             try {
-                turns.call(processes, patienceMs);
+                turns.call(processes, patienceMs(contest.plan(), MORE_PATIENCE), patienceMs);
                 for (int number = 0; number < processes.size(); number++) {
                     failures.add(failure(processes.get(number), patienceMs, log(number)));
                 }
@@ -184,8 +184,8 @@ public final class ForkRunner {
                 .start();
     }
 
-    private int patienceMs(final ForkPlan plan) {
-        return (int) (MS_PER_SECOND * PATIENCE * plan.seconds() + morePatience.toMillis());
+    private static int patienceMs(final ForkPlan plan, final Duration more) {
+        return (int) (MS_PER_SECOND * PATIENCE * plan.seconds() + more.toMillis());
     }
 
     private @Nullable String failure(final Process process, final int patienceMs, final Path log)

@@ -74,11 +74,12 @@ final class Turns implements AutoCloseable {
      * Runs rounds until all forks have ended.
      *
      * @param forks the processes, in the order of their numbers
-     * @param patienceMs maximum time without a message from a fork; after that, this method fails
+     * @param startMs maximum time until a fork is ready for its first iteration
+     * @param patienceMs maximum time without a further message from a fork; after that, this method fails
      * @throws SilentForkException if a fork sent nothing for that time
      */
-    void call(final List<Process> forks, final int patienceMs) throws IOException {
-        final List<Seat> waiting = seated(forks, patienceMs);
+    void call(final List<Process> forks, final int startMs, final int patienceMs) throws IOException {
+        final List<Seat> waiting = seated(forks, startMs, patienceMs);
         try {
             while (!waiting.isEmpty()) {
                 round(waiting);
@@ -134,11 +135,11 @@ final class Turns implements AutoCloseable {
     }
 
     /** Waits until every fork has connected or ended. */
-    private List<Seat> seated(final List<Process> forks, final int patienceMs) throws IOException {
+    private List<Seat> seated(final List<Process> forks, final int startMs, final int patienceMs) throws IOException {
         final @Nullable Seat[] seats = new Seat[forks.size()];
         final long startNs = System.nanoTime();
         for (int missing = firstMissing(forks, seats); missing >= 0; missing = firstMissing(forks, seats)) {
-            if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(patienceMs)) {
+            if (System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(startMs)) {
                 for (final Seat seat : seats) {
                     if (seat != null) {
                         seat.socket().close();

@@ -2,7 +2,6 @@ package io.balsa.compare.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.compare.fork.Arm;
 import io.balsa.compare.fork.ForkPlan;
@@ -11,7 +10,6 @@ import io.balsa.compare.fork.ForkSchedule;
 import io.balsa.compare.fork.ForkSchedule.Contest;
 import io.balsa.compare.platform.Progress;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -41,10 +39,6 @@ class ForkSessionTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("a fork hangs, so the following ones would hang, too: benchmark=" + plan.key());
         assertThat(session.forks()).hasSize(2).allMatch(fork -> fork.failure() != null);
-        final Path notes = directory.resolve("notes.txt");
-        assumeTrue(
-                Files.exists(notes) && Files.readAllLines(notes).contains("B begin"),
-                "this machine was too slow to start the forks in time");
         assertThat(session.forks().get(0).failure()).isEqualTo("the fork was stopped because another one hangs: arm=B");
         assertThat(session.forks().get(1).failure())
                 .startsWith("the fork made no progress")
