@@ -4,9 +4,7 @@ import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.load.Arrivals;
 import io.balsa.bench.load.KvCommands;
 import io.balsa.bench.load.KvPort;
-import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.profile.BenchSettings;
-import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.stats.LatencySummary;
 import io.balsa.client.ClientConfig;
@@ -17,7 +15,6 @@ import io.balsa.client.StatusReport;
 import io.balsa.compare.platform.Progress;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -56,7 +53,7 @@ public final class SnapshotRounds implements AutoCloseable {
     private final Progress progress;
     private final int ratePerSecond;
     private final double seconds;
-    private final List<Disturbance> disturbances = new ArrayList<>();
+    private final LoadSeries series = new LoadSeries();
 
     /**
      * Opens a session with a running cluster.
@@ -132,7 +129,7 @@ public final class SnapshotRounds implements AutoCloseable {
 
     /** Returns how the machine has disturbed the loads so far, one line each; empty if it was quiet. */
     public List<String> remarks() {
-        return Remarks.ofLoads(disturbances);
+        return series.remarks();
     }
 
     private LatencySummary withSnapshot(final int number) throws IOException, InterruptedException {
@@ -147,8 +144,7 @@ public final class SnapshotRounds implements AutoCloseable {
 
     private LatencySummary load(final String name) throws IOException, InterruptedException {
         final LoadSpec spec = new LoadSpec(name, 0, Arrivals.constant(ratePerSecond), WARMUP_SECONDS, seconds);
-        final MeasuredLoad measured = phases.run(spec);
-        measured.disturbance().ifPresent(disturbances::add);
+        final MeasuredLoad measured = series.run(phases, spec);
         final String failure = measured.result().failure(ratePerSecond);
         if (failure != null) {
             throw new IllegalStateException(name + ": " + failure);

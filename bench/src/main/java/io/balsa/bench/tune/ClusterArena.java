@@ -3,12 +3,11 @@ package io.balsa.bench.tune;
 import io.balsa.bench.cluster.BenchCluster;
 import io.balsa.bench.cluster.ProcessCluster;
 import io.balsa.bench.load.LoadResult;
-import io.balsa.bench.probe.Disturbance;
 import io.balsa.bench.profile.BenchSetting;
 import io.balsa.bench.profile.BenchSettings;
-import io.balsa.bench.result.Remarks;
 import io.balsa.bench.result.RunDirectory;
 import io.balsa.bench.run.LoadPhases;
+import io.balsa.bench.run.LoadSeries;
 import io.balsa.bench.run.LoadSpec;
 import io.balsa.bench.run.MeasuredLoad;
 import io.balsa.client.ClientException;
@@ -20,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +47,7 @@ final class ClusterArena implements Arena, AutoCloseable {
     private final Progress progress;
     private final Thread hook = new Thread(this::end, "bench-tune-shutdown");
     private final Object lock = new Object();
-    private final List<Disturbance> disturbances = new ArrayList<>();
+    private final LoadSeries series = new LoadSeries();
     private @Nullable BenchCluster current;
     private boolean ending;
     private int ratePerSecond;
@@ -127,7 +125,7 @@ final class ClusterArena implements Arena, AutoCloseable {
 
     @Override
     public List<String> remarks() {
-        return Remarks.ofLoads(disturbances);
+        return series.remarks();
     }
 
     private Figures figures(final LoadPhases phases, final String name) throws IOException, InterruptedException {
@@ -143,8 +141,7 @@ final class ClusterArena implements Arena, AutoCloseable {
 
     private MeasuredLoad measured(final LoadPhases phases, final LoadSpec spec)
             throws IOException, InterruptedException {
-        final MeasuredLoad measured = phases.run(spec);
-        measured.disturbance().ifPresent(disturbances::add);
+        final MeasuredLoad measured = series.run(phases, spec);
         check(spec, measured.result());
         return measured;
     }
