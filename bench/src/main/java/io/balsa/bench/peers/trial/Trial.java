@@ -29,12 +29,16 @@ public final class Trial {
     }
 
     /**
-     * Runs a plan and then exits, because the clients of some systems leave threads behind.
+     * Runs a plan and then exits, even after an error, because the clients of some systems leave threads behind.
      *
      * @param arguments file of the plan, and file for the results
      */
     public static void main(final String[] arguments) throws IOException, InterruptedException {
         Locale.setDefault(Locale.ROOT);
+        Thread.currentThread().setUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace(System.err);
+            Runtime.getRuntime().halt(1);
+        });
         final TrialPlan plan = Json.read(Path.of(arguments[0]), TrialPlan.SCHEMA);
         Json.write(Path.of(arguments[1]), run(plan, System.out));
         Runtime.getRuntime().halt(0);

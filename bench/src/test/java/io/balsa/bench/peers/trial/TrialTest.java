@@ -3,12 +3,17 @@ package io.balsa.bench.peers.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.bench.peers.balsa.BalsaSystem;
+import io.balsa.bench.peers.system.JvmCommand;
+import io.balsa.bench.peers.system.PeerSystem;
+import io.balsa.compare.result.Json;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -65,12 +70,42 @@ final class TrialTest {
         });
     }
 
+    @Test
+    void shouldEndItsProcessWhenAnAdapterFailsAndLeavesAThreadRunning() throws Exception {
+        final Path services = Files.createDirectories(folder.resolve("META-INF/services"));
+        Files.writeString(services.resolve(PeerSystem.class.getName()), BrokenSystem.class.getName());
+        final Path plan = folder.resolve("plan.json");
+        final Path log = folder.resolve("trial.log");
+        Json.write(plan, plan(BrokenSystem.NAME, CLOSED));
+        final String classPath = folder + File.pathSeparator + System.getProperty("java.class.path");
+        final List<String> arguments =
+                List.of(plan.toString(), folder.resolve("trial.json").toString());
+
+        final Process trial = new ProcessBuilder(JvmCommand.of(classPath, Trial.class, arguments))
+                .redirectError(log.toFile())
+                .start();
+
+        try {
+            assertThat(trial.onExit()).succeedsWithin(Duration.ofMinutes(1));
+            assertThat(trial.exitValue()).isEqualTo(1);
+            assertThat(log).content().contains("NoClassDefFoundError: org/example/Client");
+        } finally {
+            trial.destroyForcibly();
+        }
+    }
+
     private PeerTrial run(final PeerLoad... loads) throws IOException, InterruptedException {
         for (final String name : List.of("data", "buffers", "hlog", "nodes")) {
             Files.createDirectories(folder.resolve(name));
         }
-        final TrialPlan plan = new TrialPlan(
-                BalsaSystem.NAME,
+        return Trial.run(
+                plan(BalsaSystem.NAME, loads),
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+    }
+
+    private TrialPlan plan(final String system, final PeerLoad... loads) {
+        return new TrialPlan(
+                system,
                 1,
                 3,
                 CLIENTS,
@@ -82,6 +117,5 @@ final class TrialTest {
                 folder.resolve("data").toString(),
                 folder.resolve("buffers").toString(),
                 folder.toString());
-        return Trial.run(plan, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
     }
 }
