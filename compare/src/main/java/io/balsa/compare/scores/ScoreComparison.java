@@ -51,7 +51,8 @@ public final class ScoreComparison {
             }
         });
         if (pairs.isEmpty()) {
-            throw new IOException("no benchmark is in both files: first=" + then + ", second=" + now);
+            throw new IOException("no benchmark is in both files with the same parameters, mode and unit: first=" + then
+                    + ", second=" + now);
         }
         return new ScoreComparison(pairs, List.copyOf(others));
     }

@@ -46,6 +46,15 @@ class ScoreComparisonTest {
     }
 
     @Test
+    void shouldSayWhatMustBeEqualWhenOnlyTheUnitsDiffer() throws IOException {
+        final Path then = scores("then.json", 100, 5);
+        final Path now = Files.writeString(
+                folder.resolve("now.json"), Files.readString(then).replace("ns/op", "us/op"));
+
+        assertThatThrownBy(() -> ScoreComparison.read(then, now)).hasMessageContaining("mode and unit");
+    }
+
+    @Test
     void shouldDistinguishClassesWithTheSameNameByTheirPackages() throws IOException {
         final String one = Files.readString(scores("one.json", 100, 5));
         final String other = Files.readString(scores("other.json", 200, 5)).replace("org.a", "org.b");
