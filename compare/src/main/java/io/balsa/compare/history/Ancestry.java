@@ -49,6 +49,11 @@ public final class Ancestry {
         return depths.getOrDefault(commit, 0);
     }
 
+    /** Returns whether {@code later} is a child of {@code earlier}; also true if {@code later} is unknown. */
+    boolean mayBeParent(final String earlier, final String later) {
+        return parents.getOrDefault(later, List.of(earlier)).contains(earlier);
+    }
+
     /** Returns whether {@code later} is or descends from {@code earlier}; also true if {@code later} is unknown. */
     boolean mayPrecede(final String earlier, final String later) {
         final Set<String> seen = new HashSet<>();

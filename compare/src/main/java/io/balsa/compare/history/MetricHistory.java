@@ -68,10 +68,20 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
      * @param at index of its first point
      * @param before the level before
      * @param after the new level
-     * @param isOfCommit whether both levels were measured together. The cause is then the first commit of the new level, or an unmeasured
-     *     commit just before it. Otherwise the machine may also be the cause
+     * @param isOfCommit whether both levels were measured together, so that the code is the cause. Otherwise the machine may also be the cause
+     * @param rangeStart the last commit of the level before, if unmeasured commits follow it and so may be the cause; otherwise {@code null}
      */
-    public record Change(int at, double before, double after, boolean isOfCommit) {
+    public record Change(
+            int at,
+            double before,
+            double after,
+            boolean isOfCommit,
+            @Nullable String rangeStart) {
+        /** Creates a change that does not span unmeasured commits. */
+        public Change(final int at, final double before, final double after, final boolean isOfCommit) {
+            this(at, before, after, isOfCommit, null);
+        }
+
         /** Returns the natural logarithm of {@code after / before}; infinite or not a number if one of them is 0. */
         public double logRatio() {
             return Math.log(after / before);
@@ -116,7 +126,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
                     final ChainedRow chain = chained.get(row.getKey());
                     return chain == null
                             ? new MetricHistory(row.getKey(), List.copyOf(row.getValue()), ofRuns(row.getValue()))
-                            : new MetricHistory(row.getKey(), chain.points(), ofCommits(chain, certain));
+                            : new MetricHistory(row.getKey(), chain.points(), ofCommits(chain, certain, ancestry));
                 })
                 .toList();
     }
@@ -135,14 +145,21 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
         return certain;
     }
 
-    private static List<Change> ofCommits(final ChainedRow row, final Set<Step> certain) {
+    private static List<Change> ofCommits(final ChainedRow row, final Set<Step> certain, final Ancestry ancestry) {
         return row.steps().stream()
                 .filter(certain::contains)
-                .map(step -> new Change(
-                        step.to(),
-                        row.points().get(step.from()).figure().value(),
-                        row.points().get(step.to()).figure().value(),
-                        true))
+                .map(step -> {
+                    final Point from = row.points().get(step.from());
+                    final Point to = row.points().get(step.to());
+                    final boolean isNext = ancestry.mayBeParent(
+                            from.record().commit(), to.record().commit());
+                    return new Change(
+                            step.to(),
+                            from.figure().value(),
+                            to.figure().value(),
+                            true,
+                            isNext ? null : from.record().commit7());
+                })
                 .toList();
     }
 

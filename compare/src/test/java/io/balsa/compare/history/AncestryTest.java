@@ -6,6 +6,7 @@ import io.balsa.compare.history.Figure.Better;
 import io.balsa.compare.history.HistoryRecord.Against;
 import io.balsa.compare.history.HistoryRecord.Kind;
 import io.balsa.compare.platform.SampleRepository;
+import io.balsa.compare.report.history.HistoryTables;
 import io.balsa.compare.verdict.Estimate;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,9 +65,31 @@ class AncestryTest {
         assertThat(blamed()).doesNotContain(base, unchanged);
     }
 
-    private List<String> blamed() {
-        final MetricHistory history = MetricHistory.of(records, TIME::equals, Ancestry.of(repository.git(), records))
+    @Test
+    void shouldNameARangeWhenCommitsInBetweenWereNotMeasured() throws Exception {
+        repository.commit("slow");
+        final String unchanged = repository.commit("unchanged");
+        final String slower = repository.commit("slower");
+        compare(unchanged, 2);
+        compare(slower, 4);
+
+        assertThat(HistoryTables.changesInWords(List.of(history())).lines().skip(2))
+                .satisfiesExactly(
+                        range -> assertThat(range)
+                                .contains(base.substring(0, 7) + ".." + unchanged.substring(0, 7))
+                                .doesNotContain("subject"),
+                        one -> assertThat(one)
+                                .contains(slower.substring(0, 7), "subject")
+                                .doesNotContain(".."));
+    }
+
+    private MetricHistory history() {
+        return MetricHistory.of(records, TIME::equals, Ancestry.of(repository.git(), records))
                 .get(0);
+    }
+
+    private List<String> blamed() {
+        final MetricHistory history = history();
         return history.changes().stream()
                 .map(change -> history.points().get(change.at()).record().commit())
                 .toList();

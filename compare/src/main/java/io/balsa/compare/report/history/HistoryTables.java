@@ -61,7 +61,7 @@ public final class HistoryTables {
                         Format.digits(change.before()),
                         Format.digits(change.after()),
                         level(history, change),
-                        change.isOfCommit() ? since.subject() : "");
+                        change.isOfCommit() && change.rangeStart() == null ? since.subject() : "");
             }
         }
         return table;
@@ -102,15 +102,19 @@ public final class HistoryTables {
         return record.commit7() + (record.dirty() ? "*" : "");
     }
 
-    /** Returns the cause of a change: the commit if both levels were measured together; otherwise "a run". */
+    /** Returns the cause of a change: the commit, or the range of commits, if both levels were measured together; otherwise "a run". */
     static String since(final HistoryRecord record, final Change change) {
-        return change.isOfCommit() ? commit(record) : "a run";
+        if (!change.isOfCommit()) {
+            return "a run";
+        }
+        return (change.rangeStart() == null ? "" : change.rangeStart() + "..") + commit(record);
     }
 
     /** Returns the size of a change, and whether it is good or bad: {@code +12.3%, worse}. */
     static String level(final MetricHistory history, final Change change) {
         return effect(change) + ", "
                 + (change.isWorse(history.key().better()) ? "worse" : "better")
+                + (change.rangeStart() == null ? "" : ", by one of several commits; bisect them to find it")
                 + (change.isOfCommit() ? "" : ", by the code or the machine; compare the commits to find out");
     }
 
