@@ -71,11 +71,16 @@ final class BisectCommand implements Callable<Integer> {
         Files.createDirectories(comparisons);
         final Suite suite = Suite.find(home, comparisons);
         final ArmBuilder builder = new ArmBuilder(suite, System.out::println);
-        final List<String> commits = builder.between(good, bad);
+        final String start = builder.start(good, bad);
+        if (!start.equals(good)) {
+            System.out.println(bad + " does not contain " + good + ", so the search starts at their common ancestor: "
+                    + builder.describe(start));
+        }
+        final List<String> commits = builder.between(start, bad);
         if (builder.resolve(bad).equals(suite.environment().commit())) {
             options.checkBenchmarks(settings);
         }
-        final Arm armA = builder.build("A", good);
+        final Arm armA = builder.build("A", start);
         final SideBySide sides = new SideBySide(suite, ComparisonPlans.of(settings), comparisons);
         final Judge judge = (commit, left) -> {
             System.out.printf("%d commits left; %s%n", left, builder.describe(commit));
@@ -84,7 +89,7 @@ final class BisectCommand implements Callable<Integer> {
         final Optional<Slowdown> seen =
                 Slowdown.clearest(judge.verdicts(commits.get(commits.size() - 1), commits.size()));
         if (seen.isEmpty()) {
-            System.out.println("nothing to search: " + bad + " is not clearly slower than " + good);
+            System.out.println("nothing to search: " + bad + " is not clearly slower than " + start);
             return Main.EXIT_UNDECIDED;
         }
         final Bisection.Range found = new Bisection(commits, (commit, left) -> {

@@ -63,6 +63,20 @@ public final class ArmBuilder {
     }
 
     /**
+     * Returns the revision at which a search starts. This is {@code from} if {@code to} contains it, and otherwise their latest common
+     * ancestor.
+     *
+     * @throws IOException if a revision does not exist
+     */
+    public String start(final String from, final String to) throws IOException {
+        final String commit = resolve(from);
+        return git.ask("merge-base", commit, resolve(to))
+                .map(String::strip)
+                .filter(ancestor -> !ancestor.equals(commit))
+                .orElse(from);
+    }
+
+    /**
      * Returns the commits after {@code from} up to and including {@code to}, along the first parents, oldest first. Commits that do not
      * contain {@code from} are left out: they could be slower only because they lack an improvement.
      *
@@ -75,8 +89,7 @@ public final class ArmBuilder {
                 .filter(descendants::contains)
                 .toList();
         if (commits.isEmpty()) {
-            throw new IOException("the second commit does not follow the first: from=" + from + ", to=" + to
-                    + "; start at an ancestor, such as the one that git merge-base prints");
+            throw new IOException("no commits in this range: from=" + from + ", to=" + to);
         }
         return commits;
     }

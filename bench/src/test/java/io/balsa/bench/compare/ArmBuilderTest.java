@@ -44,7 +44,9 @@ class ArmBuilderTest {
 
         assertThat(builder.between(root, bad)).containsExactly(branch, merge, bad);
         assertThat(builder.between(good, bad)).containsExactly(merge, bad);
-        assertThatThrownBy(() -> builder.between(good, branch)).hasMessageContaining("git merge-base");
+        assertThatThrownBy(() -> builder.between(good, branch)).hasMessageContaining("no commits");
+        assertThat(builder.start(good, branch)).isEqualTo(root);
+        assertThat(builder.start(good, bad)).isEqualTo(good);
     }
 
     private static String commit(final Git git, final String subject, final String... parents) {
