@@ -7,6 +7,7 @@ import io.balsa.network.SnapshotMessageHandler;
 import io.balsa.network.SnapshotPublisher;
 import io.balsa.node.snapshot.SnapshotKeeper.Installation;
 import io.balsa.snapshot.SnapshotFile;
+import io.balsa.snapshot.SnapshotHead;
 import io.balsa.snapshot.SnapshotId;
 import io.balsa.snapshot.SnapshotStore;
 import java.nio.ByteBuffer;
@@ -103,11 +104,20 @@ final class SnapshotExchange implements SnapshotMessageHandler {
      */
     long offer(final int peerId, final long term, final long minIndex) {
         final SnapshotFile newest = store.latest();
-        if (newest == null || newest.head().index() < minIndex) {
+        if (newest == null || newest.head().index() < minIndex || !isOfThisLog(newest.head())) {
             return 0;
         }
         final long leastIndex = Math.max(minIndex, store.oldestIndex());
         return publisher().sendOffer(peerId, term, newest.id(), leastIndex) ? leastIndex : 0;
+    }
+
+    /**
+     * Returns whether the log has the last entry of a snapshot. A transfer can outlast the time as a follower, and can then bring a snapshot
+     * of a later leader. A member that got it would acknowledge entries that this node lacks, which stops this node.
+     */
+    private boolean isOfThisLog(final SnapshotHead head) {
+        return head.index() <= raft.commitIndex()
+                || (head.index() <= raft.lastIndex() && raft.status().termAt(head.index()) == head.term());
     }
 
     /**

@@ -27,6 +27,8 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what happens to a message if a node cannot accept it now. */
 class SnapshotExchangeTest {
@@ -76,7 +78,7 @@ class SnapshotExchangeTest {
                         .wrap(message, offset + PeerMessage.BLOCK_OFFSET, SnapshotEndedDecoder.BLOCK_LENGTH, 0)
                         .flags()
                         .succeeded());
-            } else {
+            } else if (body.hasRemaining()) {
                 sent.add(body.get(body.position()));
             }
             return true;
@@ -175,6 +177,19 @@ class SnapshotExchangeTest {
         exchange.doWork();
 
         assertThat(raft.status().isPromotable()).isTrue();
+    }
+
+    /** A transfer that began when this node was a follower has brought the snapshot. Its last entry has term 3. */
+    @ParameterizedTest
+    @CsvSource({"3, 99, 0", "2, 100, 0", "3, 100, 100"})
+    void shouldOfferASnapshotOnlyWhenTheLogHasItsLastEntry(
+            final long logTerm, final int lastIndex, final long offeredIndex) throws IOException {
+        connect(Installation.DONE);
+        queue.room = 10;
+        raft.onAppendRequest(PEER, 3, 0, 0, logTerm, lastIndex, 50, 0);
+        publish(100, 0);
+
+        assertThat(exchange.offer(PEER, 4, 50)).isEqualTo(offeredIndex);
     }
 
     private void publish(final long index, final int commandVersion) throws IOException {
