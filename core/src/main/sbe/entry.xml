@@ -62,7 +62,7 @@
         </group>
     </sbe:message>
     <sbe:message name="TermStartEntry" id="5"
-                 description="Payload of a NO_OP entry that identifies the log; only the first such entry counts, and all other NO_OP entries are empty">
+                 description="Payload of a NO_OP entry that identifies the log; only the first such entry counts. Other NO_OP entries are empty, or have the two stamps that TermStart describes">
         <field name="origin" id="1" type="int64" description="Random number that identifies the log, not 0"/>
     </sbe:message>
     <sbe:message name="VersionEntry" id="6" description="Payload of a VERSION entry">

@@ -30,7 +30,7 @@ final class SessionEntries {
         this.gatewayId = gatewayId;
     }
 
-    /** Applies an entry without content, which starts a term. The first one of a log may set the limit for responses. */
+    /** Applies the entry that starts a term. The first one of a log may set the limit for responses. */
     void startTerm(final LogCursor cursor) {
         if (cursor.index() == 1 && cursor.payloadLength() > 0) {
             sessions.limitResponses(SessionOpenPayload.FIRST_LIMIT);

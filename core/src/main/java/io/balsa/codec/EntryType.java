@@ -6,10 +6,7 @@ package io.balsa.codec;
  * <p>They are integers instead of an enum, because the commit path compares them directly in the buffer.
  */
 public final class EntryType {
-    /**
-     * The first entry of a leader's term (Raft dissertation, section 6.4). It is empty, or a {@link TermStart} if the log has no origin
-     * yet.
-     */
+    /** The first entry of a leader's term (Raft dissertation, section 6.4). {@link TermStart} describes its payload. */
     public static final int NO_OP = 1;
     /** A command of a client session: a {@code CommandEntry} of the entry schema, followed by the command's bytes. */
     public static final int COMMAND = 2;

@@ -8,17 +8,30 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Encodes and decodes the payload of a {@link EntryType#NO_OP} entry. It is empty, or the origin of the log as a {@code TermStartEntry} of
- * the entry schema.
+ * Encodes and decodes the payload of a {@link EntryType#NO_OP} entry. It is the origin of the log as a {@code TermStartEntry} of the entry
+ * schema, or two stamps, or empty.
  *
- * <p>Threading: stateless. Allocates memory, which is acceptable because a log has only one such payload. Ownership: buffers are borrowed
- * for the call.
+ * <pre>
+ *   0        2                4
+ *   +--------+----------------+
+ *   | stamp  | previous stamp |     both unsigned and little endian
+ *   +--------+----------------+
+ * </pre>
+ *
+ * <p>The <em>stamp</em> is a random number of the leader's process. The previous stamp is that of the term before, in this leader's log.
+ * Both fit into the padding of an empty frame, so a node with a full disk still accepts the entry.
+ *
+ * <p>Threading: stateless. Allocates memory only for an origin. Ownership: buffers are borrowed for the call.
  */
 public final class TermStart {
     /** Length in bytes of a payload with an origin. */
     public static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + TermStartEntryEncoder.BLOCK_LENGTH;
-    /** Value for an empty payload. */
+    /** Value for a payload without an origin. */
     public static final long NO_ORIGIN = 0;
+    /** Length in bytes of a payload with stamps. */
+    public static final int STAMPS_LENGTH = 2 * Character.BYTES;
+    /** Value for a stamp that is missing or not known. */
+    public static final char NO_STAMP = 0;
 
     private TermStart() {}
 
@@ -27,6 +40,31 @@ public final class TermStart {
         new TermStartEntryEncoder()
                 .wrapAndApplyHeader(buffer, offset, new MessageHeaderEncoder())
                 .origin(origin);
+    }
+
+    /** Writes both stamps, which take {@link #STAMPS_LENGTH} bytes. */
+    public static void encodeStamps(
+            final char stamp, final char previousStamp, final MutableDirectBuffer buffer, final int offset) {
+        buffer.putChar(offset, stamp, EntryFrame.BYTE_ORDER);
+        buffer.putChar(offset + Character.BYTES, previousStamp, EntryFrame.BYTE_ORDER);
+    }
+
+    /** Returns the stamp in the frame of any entry, or {@link #NO_STAMP}. */
+    public static char stampOf(final DirectBuffer frame, final int frameOffset) {
+        return stampAt(frame, frameOffset, 0);
+    }
+
+    /** Returns the previous stamp in the frame of any entry, or {@link #NO_STAMP}. */
+    public static char previousStampOf(final DirectBuffer frame, final int frameOffset) {
+        return stampAt(frame, frameOffset, Character.BYTES);
+    }
+
+    private static char stampAt(final DirectBuffer frame, final int frameOffset, final int payloadOffset) {
+        final boolean hasStamps = EntryFrame.type(frame, frameOffset) == EntryType.NO_OP
+                && EntryFrame.length(frame, frameOffset) == EntryFrame.HEADER_LENGTH + STAMPS_LENGTH;
+        return hasStamps
+                ? frame.getChar(frameOffset + EntryFrame.HEADER_LENGTH + payloadOffset, EntryFrame.BYTE_ORDER)
+                : NO_STAMP;
     }
 
     /** Returns the origin in a payload, or {@link #NO_ORIGIN}. */

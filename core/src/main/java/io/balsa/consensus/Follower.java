@@ -137,6 +137,18 @@ final class Follower {
         lacksRoom = true;
     }
 
+    /** Removes entries although the leader's log has the same indexes and terms: their term had two leaders. */
+    void discard(final long fromIndex) {
+        if (fromIndex <= state.commitIndex()) {
+            throw new InvariantViolation("a term had two leaders, and this node has committed entries of the other"
+                    + " one: term=" + state.terms().termAt(fromIndex) + ", fromIndex=" + fromIndex + ", leaderId="
+                    + state.leaderId()
+                    + "; a disk was replaced by an old copy: see Lost entries in docs/guarantees.md");
+        }
+        state.truncate(fromIndex);
+        forgetAnswers();
+    }
+
     /** Returns whether the log will probably accept the next entries. */
     boolean hasRoom() {
         return !lacksRoom;

@@ -395,12 +395,12 @@ public final class Raft implements RaftInput {
 
     @Override
     public void onTimeoutNow(final int from, final long term) {
-        if (term > state.term()) {
-            roles.becomeFollower(term, from);
-        }
-        if (term == state.term() && state.role() == Role.FOLLOWER && roles.isPromotable()) {
-            roles.campaign(false, true);
-        }
+        roles.onTimeoutNow(from, term);
+    }
+
+    /** Removes the entries from an index on, because the leader has others of the same term. Returns false for an outdated leader. */
+    public boolean discardEntries(final int from, final long term, final long fromIndex) {
+        return roles.onOtherEntries(from, term, fromIndex);
     }
 
     /** Handles the offer of a snapshot whose last entry has this index and term (paper, section 7). */

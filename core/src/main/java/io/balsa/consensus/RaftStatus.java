@@ -71,6 +71,11 @@ public final class RaftStatus {
         return state.terms().termAt(index);
     }
 
+    /** Returns the index at which a term starts, if the log still has that entry and has this term at {@code index}; otherwise 0. */
+    public long termStartIndex(final long index, final long term) {
+        return state.terms().matches(index, term) ? state.terms().firstIndexOfTerm(index) : 0;
+    }
+
     /** Returns the index up to which this node's log is durable. */
     public long persistedIndex() {
         return state.persistedIndex();

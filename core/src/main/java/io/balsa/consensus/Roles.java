@@ -388,6 +388,23 @@ final class Roles {
         }
     }
 
+    boolean onOtherEntries(final int from, final long term, final long fromIndex) {
+        final boolean isCurrent = hearLeader(from, term);
+        if (isCurrent) {
+            follower.discard(fromIndex);
+        }
+        return isCurrent;
+    }
+
+    void onTimeoutNow(final int from, final long term) {
+        if (term > state.term()) {
+            becomeFollower(term, from);
+        }
+        if (term == state.term() && state.role() == Role.FOLLOWER && isPromotable()) {
+            campaign(false, true);
+        }
+    }
+
     /** Handles a broken connection. The leader then asks the follower again how far their logs agree. */
     void onPeerUnreachable(final int peerId) {
         final int slot = tracker.slotOf(peerId);

@@ -135,6 +135,12 @@ public final class TermTable {
         return run < 0 ? baseTerm : runTerms[run];
     }
 
+    /** Returns the first index with the term of {@code index}, or 0 if that entry is no longer in the log. */
+    long firstIndexOfTerm(final long index) {
+        final int run = runOf(index);
+        return run < 0 || runTerms[run] == baseTerm ? 0 : firstIndexes[run];
+    }
+
     /** Returns the last index of the run that contains {@code index}. This must be the index of an entry in the log. */
     public long lastIndexOfRun(final long index) {
         final int next = runOf(index) + 1;

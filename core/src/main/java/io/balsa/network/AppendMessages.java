@@ -28,6 +28,8 @@ final class AppendMessages {
 
     /** Null unless this node is a witness. */
     private @Nullable WitnessEntries witnessEntries;
+    /** Null in a group without stamps. */
+    private @Nullable TermStamps stamps;
 
     AppendMessages(
             final RaftInput raft, final OriginRules origins, final LogStore log, final NetworkCounters counters) {
@@ -40,6 +42,10 @@ final class AppendMessages {
     /** From now on, removes the payloads of entries before it writes them, as a witness must. */
     void storeNoPayloads() {
         witnessEntries = new WitnessEntries();
+    }
+
+    void compareStamps(final TermStamps newStamps) {
+        stamps = newStamps;
     }
 
     /** Returns a description of the error, or null. */
@@ -96,12 +102,27 @@ final class AppendMessages {
                 || !origins.mayTake(from, prevIndex, entriesTerm, takenCount)) {
             return null;
         }
+        if (takenCount > 0 && entriesTerm != prevTerm && removeOtherTerm(from, term, prevTerm)) {
+            // The log may have no room for the entries. The leader sends them again.
+            return null;
+        }
         final long writeFrom =
                 raft.onAppendRequest(from, term, prevIndex, prevTerm, entriesTerm, takenCount, commitIndex, readRound);
         if (writeFrom > 0) {
             write(writeFrom, prevIndex, takenCount);
         }
         return null;
+    }
+
+    /** Handles a message that starts a term. Returns whether entries were removed. */
+    private boolean removeOtherTerm(final int from, final long term, final long prevTerm) {
+        final int offset = entries.offsetAfter(0);
+        final long fromIndex =
+                stamps == null ? 0 : stamps.removeOtherTerm(from, term, prevTerm, entries.buffer(), offset);
+        if (fromIndex != 0) {
+            origins.onEntriesWritten(fromIndex, entries.buffer(), offset, offset);
+        }
+        return fromIndex != 0;
     }
 
     /**

@@ -135,6 +135,11 @@ public final class PeerDispatcher implements FrameHandler {
         appends.storeNoPayloads();
     }
 
+    /** Lets this node detect a term that had two leaders. Called before the first message. */
+    public void compareStamps(final TermStamps stamps) {
+        appends.compareStamps(stamps);
+    }
+
     @Override
     public void onPeerConnected(final int peerId) {
         checksumOf(peerId);

@@ -26,6 +26,7 @@ import io.balsa.network.PeerDispatcher;
 import io.balsa.network.PeerOrigins;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.network.SnapshotPublisher;
+import io.balsa.network.TermStamps;
 import io.balsa.network.Transport;
 import io.balsa.node.snapshot.LocalReplica;
 import io.balsa.node.snapshot.SnapshotWork;
@@ -328,6 +329,7 @@ final class NodeParts implements AutoCloseable {
         final LogStore log = recovery.log();
         final PeerDispatcher dispatcher = new PeerDispatcher(
                 raft, peerOrigins, log, snapshots.messages(), reports, states, addresses, GROUP_ID, networkCounters);
+        dispatcher.compareStamps(new TermStamps(raft, log));
         if (isWitness()) {
             dispatcher.storeNoPayloads();
         }
@@ -356,7 +358,7 @@ final class NodeParts implements AutoCloseable {
     }
 
     private RaftDriver driver(final WaitingReads reads, final EgressRing egress) {
-        final RaftStorage storage = new RaftStorage(recovery, origin, syncAgent);
+        final RaftStorage storage = new RaftStorage(recovery, origin, new TermStamps(raft, recovery.log()), syncAgent);
         final RoleChange roleChange = new RoleChange(reads, stageTimes, apply, egress, adminRequests, counters);
         final OutputRouter router = new OutputRouter(
                 transport,

@@ -6,6 +6,7 @@ import io.balsa.codec.TermStart;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.LogStore;
 import io.balsa.log.LogSyncAgent;
+import io.balsa.network.TermStamps;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -21,12 +22,14 @@ final class RaftStorage {
     private final NodeRecovery recovery;
     private final LogStore log;
     private final LogOrigin origin;
+    private final TermStamps stamps;
     private final LogSyncAgent sync;
 
-    RaftStorage(final NodeRecovery recovery, final LogOrigin origin, final LogSyncAgent sync) {
+    RaftStorage(final NodeRecovery recovery, final LogOrigin origin, final TermStamps stamps, final LogSyncAgent sync) {
         this.recovery = recovery;
         log = recovery.log();
         this.origin = origin;
+        this.stamps = stamps;
         this.sync = sync;
     }
 
@@ -40,12 +43,13 @@ final class RaftStorage {
         sync.request(sequence);
     }
 
-    /** Appends the first entry of a term, which contains the origin of a new log. */
+    /** Appends the first entry of a term, which contains the origin of a new log, or else the stamps. */
     void appendTermStart(final long index, final long term) {
-        // If the disks of the other nodes are full, they accept this entry only if it is empty. OriginSearch then
+        // If the disks of the other nodes are full, they accept this entry only without an origin. OriginSearch then
         // writes the origin later.
         final boolean hasRoom = origin.get().isKnown() || log.canTake(EntryFrame.alignedLength(TermStart.LENGTH));
-        final int length = hasRoom ? origin.onTermStart(index, term, termStart) : 0;
+        final int originLength = hasRoom ? origin.onTermStart(index, term, termStart) : 0;
+        final int length = originLength > 0 ? originLength : stamps.write(index, termStart);
         log.append(index, term, EntryType.NO_OP, termStart, 0, length);
     }
 

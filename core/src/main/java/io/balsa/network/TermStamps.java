@@ -1,0 +1,97 @@
+package io.balsa.network;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.TermStart;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftStatus;
+import io.balsa.log.LogRange;
+import io.balsa.log.LogStore;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * Detects a term that had two leaders, and removes the entries of the leader that the cluster has not followed.
+ *
+ * <p>A node with an old copy of its disk has forgotten its newest votes. Together with nodes that have not voted in such a term, it can
+ * elect a second leader of that term. No rule can prevent this: these nodes see the same as after a plain restart while the others are
+ * down, and must then elect a leader. Two logs now have different entries with the same index and term, which Raft takes for equal.
+ *
+ * <p>So the first entry of a term has a random stamp, and repeats the stamp of the term before it ({@link TermStart}). A follower must
+ * store the first entry of its leader's term before the leader can count it for a commit. It compares both stamps with its own log then.
+ * The first stamp reveals the second leader itself, and the previous stamp reveals it after a change of leader.
+ *
+ * <p>A stamp is not compared if an older release started the term, or if a log no longer has the entry.
+ *
+ * <p>Threading: the consensus duty cycle. Reads the log only at the start of a term.
+ */
+public final class TermStamps {
+    private static final Logger LOGGER = System.getLogger("io.balsa.network");
+
+    private final Raft raft;
+    private final RaftStatus status;
+    private final LogStore log;
+    private final char ownStamp;
+    private final LogRange range = new LogRange();
+
+    /** Creates the stamps of a process. The seed of its core must be random, and must be another one after each restart. */
+    public TermStamps(final Raft raft, final LogStore log) {
+        this.raft = raft;
+        this.log = log;
+        status = raft.status();
+        ownStamp = (char) (1 + Math.floorMod(status.config().seed(), (int) Character.MAX_VALUE));
+    }
+
+    /**
+     * Writes the payload of the first entry of this leader's term.
+     *
+     * @return length of the payload in bytes; 0 for the first entry of a log, where any payload counts as an origin
+     */
+    public int write(final long index, final MutableDirectBuffer payload) {
+        if (index == 1) {
+            return 0;
+        }
+        final long previousStart = status.termStartIndex(index - 1, status.termAt(index - 1));
+        TermStart.encodeStamps(ownStamp, previousStart == 0 ? TermStart.NO_STAMP : stampAt(previousStart), payload, 0);
+        return TermStart.STAMPS_LENGTH;
+    }
+
+    /**
+     * Compares the first entry of an append with the log, and removes a term whose stamp differs.
+     *
+     * @param term term of the leader
+     * @param prevTerm term of the entry before, in the leader's log
+     * @return first index that was removed, 0 for none
+     */
+    long removeOtherTerm(
+            final int leaderId, final long term, final long prevTerm, final DirectBuffer frame, final int offset) {
+        final long index = EntryFrame.index(frame, offset);
+        long fromIndex = startIfOther(index - 1, prevTerm, TermStart.previousStampOf(frame, offset));
+        if (fromIndex == 0) {
+            fromIndex = startIfOther(index, EntryFrame.term(frame, offset), TermStart.stampOf(frame, offset));
+        }
+        if (fromIndex == 0 || !raft.discardEntries(leaderId, term, fromIndex)) {
+            return 0;
+        }
+        LOGGER.log(
+                Level.WARNING,
+                "a term had two leaders, so this node removes the entries of the other one: node="
+                        + status.config().nodeId() + ", fromIndex=" + fromIndex + ", lastIndex=" + log.lastIndex()
+                        + ", leaderId=" + leaderId + "; a disk was replaced by an old copy: see Lost entries in"
+                        + " docs/guarantees.md");
+        log.truncateSuffix(fromIndex);
+        return fromIndex;
+    }
+
+    /** Returns where a term starts if the log has it at this index with another stamp, otherwise 0. */
+    private long startIfOther(final long index, final long term, final char stamp) {
+        final long start = stamp == TermStart.NO_STAMP ? 0 : status.termStartIndex(index, term);
+        return start != 0 && stampAt(start) != stamp ? start : 0;
+    }
+
+    private char stampAt(final long index) {
+        log.map(index, 1, 1, range);
+        return TermStart.stampOf(range.buffer(), range.offset());
+    }
+}

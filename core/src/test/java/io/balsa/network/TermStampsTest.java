@@ -1,0 +1,160 @@
+package io.balsa.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.balsa.codec.EntryFrame;
+import io.balsa.codec.EntryType;
+import io.balsa.codec.TermStart;
+import io.balsa.consensus.InvariantViolation;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.RecoveredState;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.log.MemoryLogStore;
+import io.balsa.testing.CapturedLog;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A follower has entry 1 of term 1, and entries 2 to 4 from the first leader of term 2. Then it meets other leaders. */
+class TermStampsTest {
+    private static final int GROUP = 7;
+    private static final int LEADER = 2;
+    private static final char FIRST = 11;
+    private static final char SECOND = 22;
+    private static final char THIRD = 33;
+
+    @RegisterExtension
+    private final CapturedLog events = new CapturedLog("io.balsa.network");
+
+    private final Raft raft =
+            new Raft(RaftConfig.builder(1).build(), RecoveredState.empty(Membership.ofVoters(1, 2, 3, 4, 5)));
+    private final MemoryLogStore log = new MemoryLogStore(16, 4096);
+    private final TermStamps stamps = new TermStamps(raft, log);
+    private final PeerDispatcher dispatcher =
+            new PeerDispatcher(raft, log, new PeerTranscript(), new PeerTranscript(), GROUP, new NetworkCounters());
+    private final UnsafeBuffer payload = new UnsafeBuffer(new byte[TermStart.STAMPS_LENGTH]);
+
+    @BeforeEach
+    void followTheFirstLeader() {
+        dispatcher.compareStamps(stamps);
+        final MemoryLogStore first = logWithTerm2(FIRST, 4);
+        send(first, 2, 1, 1, 0);
+        send(first, 2, 2, 3, 1);
+    }
+
+    @Test
+    void shouldKeepItsEntriesWhenTheStampsAreEqual() {
+        final MemoryLogStore successor = withTerm3(logWithTerm2(FIRST, 4), FIRST);
+
+        send(successor, 3, 2, 1, 1);
+        send(successor, 3, 5, 1, 1);
+
+        assertThat(log.lastIndex()).isEqualTo(5);
+        assertThat(events.linesWith("two leaders")).isEmpty();
+    }
+
+    @Test
+    void shouldReplaceItsEntriesWhenTheTermHasASecondLeader() {
+        final MemoryLogStore second = logWithTerm2(SECOND, 3);
+
+        send(second, 2, 2, 2, 3);
+        assertThat(raft.lastIndex()).isEqualTo(log.lastIndex()).isEqualTo(1);
+        assertThat(events.linesWith("a term had two leaders")).hasSize(1);
+
+        send(second, 2, 2, 2, 3);
+        assertThat(raft.commitIndex()).isEqualTo(3);
+        assertThat(TermStart.stampOf(log.buffer(), log.offsetOf(2))).isEqualTo(SECOND);
+    }
+
+    @Test
+    void shouldRemoveItsEntriesWhenALaterLeaderHasFollowedTheSecondOne() {
+        send(withTerm3(logWithTerm2(SECOND, 3), SECOND), 3, 4, 1, 4);
+
+        assertThat(raft.lastIndex()).isEqualTo(log.lastIndex()).isEqualTo(1);
+        assertThat(raft.commitIndex()).isEqualTo(1);
+    }
+
+    /** The later leader first sends the rest of term 2, which has no stamp. */
+    @Test
+    void shouldStopWhenItHasCommittedEntriesOfTheOtherLeader() {
+        final MemoryLogStore successor = withTerm3(logWithTerm2(SECOND, 5), SECOND);
+        send(successor, 3, 5, 1, 6);
+
+        assertThatThrownBy(() -> send(successor, 3, 6, 1, 6))
+                .isInstanceOf(InvariantViolation.class)
+                .hasMessageContaining("a term had two leaders")
+                .hasMessageContaining("term=2, fromIndex=2");
+    }
+
+    @Test
+    void shouldKeepItsEntriesWhenTheOtherLeaderIsOutdated() {
+        raft.onHeartbeat(3, 3, 0, 0);
+
+        send(logWithTerm2(SECOND, 3), 2, 2, 2, 3);
+
+        assertThat(raft.lastIndex()).isEqualTo(log.lastIndex()).isEqualTo(4);
+    }
+
+    @Test
+    void shouldKeepItsEntriesWhenTheLeaderDoesNotKnowThePreviousStamp() {
+        send(withTerm3(logWithTerm2(FIRST, 4), TermStart.NO_STAMP), 3, 5, 1, 1);
+
+        assertThat(log.lastIndex()).isEqualTo(5);
+    }
+
+    @Test
+    void shouldRepeatThePreviousStampOnlyWhileTheLogHasTheStartOfThatTerm() {
+        assertThat(previousStampAt(5)).isEqualTo(FIRST);
+
+        raft.installSnapshot(2, 2, raft.membership());
+
+        assertThat(previousStampAt(5)).isEqualTo(TermStart.NO_STAMP);
+    }
+
+    /** Nodes with a full disk accept only frames of this length, also those of the first release. */
+    @Test
+    void shouldNeedNoMoreRoomThanAnEmptyEntry() {
+        assertThat(EntryFrame.alignedLength(stamps.write(5, payload))).isEqualTo(EntryFrame.alignedLength(0));
+        assertThat(stamps.write(1, payload)).isZero();
+    }
+
+    private char previousStampAt(final long index) {
+        final MemoryLogStore written = new MemoryLogStore(1, 64);
+        written.append(1, 1, EntryType.NO_OP, payload, 0, stamps.write(index, payload));
+        return TermStart.previousStampOf(written.buffer(), 0);
+    }
+
+    private MemoryLogStore logWithTerm2(final char stamp, final int lastIndex) {
+        final MemoryLogStore other = new MemoryLogStore(16, 4096);
+        other.append(1, 1, EntryType.NO_OP, payload, 0, 0);
+        TermStart.encodeStamps(stamp, TermStart.NO_STAMP, payload, 0);
+        for (int index = 2; index <= lastIndex; index++) {
+            other.append(index, 2, index == 2 ? EntryType.NO_OP : EntryType.COMMAND, payload, 0, payload.capacity());
+        }
+        return other;
+    }
+
+    private MemoryLogStore withTerm3(final MemoryLogStore other, final char previousStamp) {
+        TermStart.encodeStamps(THIRD, previousStamp, payload, 0);
+        other.append(other.lastIndex() + 1, 3, EntryType.NO_OP, payload, 0, payload.capacity());
+        return other;
+    }
+
+    private void send(
+            final MemoryLogStore from, final long term, final int index, final int count, final long commitIndex) {
+        final CapturingTransport transport = new CapturingTransport();
+        new PeerPublisher(transport, from, GROUP, 4096)
+                .sendAppendRequest(
+                        1, term, index - 1, termAt(from, index - 1), termAt(from, index), count, commitIndex, 0);
+        assertThat(dispatcher.onFrame(
+                        LEADER, transport.message(), 0, transport.message().capacity()))
+                .isTrue();
+    }
+
+    private static long termAt(final MemoryLogStore from, final int index) {
+        return index == 0 ? 0 : EntryFrame.term(from.buffer(), from.offsetOf(index));
+    }
+}
