@@ -4,6 +4,7 @@ import io.balsa.consensus.RaftStatus;
 import io.balsa.log.LogStore;
 import io.balsa.statemachine.StateMachine;
 import java.util.concurrent.CompletableFuture;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentInvoker;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,15 @@ public final class SteppedNode {
     /** Returns whether a peer is connected and has sent its first message. */
     public boolean isConnected(final int peerId) {
         return node.parts().isConnected(peerId);
+    }
+
+    /** Appends an entry on a leader, without a client. Returns false if the core rejects it. */
+    public boolean tryAppend(final int type, final DirectBuffer payload) {
+        final long index = node.parts().raft().propose(1);
+        if (index > 0) {
+            log().append(index, raft().term(), type, payload, 0, payload.capacity());
+        }
+        return index > 0;
     }
 
     /** Returns the visible state of the core. */

@@ -41,7 +41,7 @@ final class BeyondRun {
     /** Probability of a power cut at each step of a node that receives a snapshot. */
     private static final double CRASHES = 0.05;
 
-    private final BeyondNetwork network;
+    private final OrderedNetwork network;
     private final SimScheduler scheduler = new SimScheduler();
     private final SimTcp clientNetwork;
     private final SimRandom random;
@@ -61,7 +61,7 @@ final class BeyondRun {
 
     BeyondRun(final long seed, final int nodeCount) {
         random = SimRandom.of(seed, "beyond", 0);
-        network = new BeyondNetwork(SimRandom.of(seed, "beyond network", 0), nodeCount);
+        network = new OrderedNetwork(SimRandom.of(seed, "beyond network", 0), nodeCount);
         clientNetwork = new SimTcp(scheduler, SimRandom.of(seed, "client network", 0));
         settings = new SimSettings(nodeCount, SimLoad.ofLongCommands(THINK_NS), SimRandom.of(seed, "settings", 0));
         settings.keepShortLogs();

@@ -43,6 +43,7 @@ final class FaultPlan {
     private boolean losesMajorities;
     private boolean isOfALog;
     private boolean hasSlowLinks;
+    private boolean hasStories;
     private boolean mixesAll;
     private boolean beginsSmall;
     private boolean isUpgrade;
@@ -171,6 +172,11 @@ final class FaultPlan {
         return this;
     }
 
+    FaultPlan withStories() {
+        hasStories = true;
+        return this;
+    }
+
     FaultPlan withCallers(final int count) {
         callers = count;
         return this;
@@ -227,6 +233,7 @@ final class FaultPlan {
         plan.losesMajorities = losesMajorities;
         plan.isOfALog = isOfALog;
         plan.hasSlowLinks = hasSlowLinks;
+        plan.hasStories = hasStories;
         plan.nodes = nodes;
         plan.mixesAll = mixesAll;
         plan.beginsSmall = beginsSmall;
@@ -327,6 +334,11 @@ final class FaultPlan {
         return hasSlowLinks;
     }
 
+    /** Returns whether the events follow scripts, see {@link StoryRun}. */
+    boolean hasStories() {
+        return hasStories;
+    }
+
     /** Returns how many of the writing clients use blocking calls. These clients often give up, so there are no swaps in such a run. */
     int callers() {
         return callers;
@@ -369,7 +381,7 @@ final class FaultPlan {
         final SimRandom random = SimRandom.of(seed, "mixture", 0);
         final FaultPlan mixture = new FaultPlan(name, seconds, intensity);
         final List<FaultPlan> plans = all().stream()
-                .filter(plan -> !plan.movesNodes && !plan.hasZones && !plan.hasWitnesses)
+                .filter(plan -> !plan.movesNodes && !plan.hasZones && !plan.hasWitnesses && !plan.hasStories)
                 .toList();
         for (long left = random.between(3, 8); left > 0; left--) {
             final List<Map.Entry<Aim, Double>> aims =

@@ -358,7 +358,8 @@ final class FaultPlans {
                     .withWitnesses(),
             new FaultPlan("beyond", 0).withLostMajorities(),
             new FaultPlan("log", 0).withALogAlone(),
-            new FaultPlan("slow", 0).withSlowLinks().withNodes(3));
+            new FaultPlan("slow", 0).withSlowLinks().withNodes(3),
+            new FaultPlan("stories", 0).withStories().withNodes(StoryCluster.SIZE));
 
     private FaultPlans() {}
 

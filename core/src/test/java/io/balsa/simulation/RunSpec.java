@@ -55,6 +55,9 @@ record RunSpec(long seed, FaultPlan plan, int nodeCount, List<Integer> kept) {
         if (plan.isOfALog()) {
             return new LogRun(seed).run();
         }
+        if (plan.hasStories()) {
+            return new StoryRun(seed).run();
+        }
         if (plan.hasSlowLinks()) {
             return new SlowLinkRun(seed, nodeCount).run();
         }

@@ -5,26 +5,34 @@ import io.balsa.network.ProtocolVersions;
 import io.balsa.network.Transport;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.function.ObjIntConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the nodes of a {@link BeyondRun}. Messages arrive in order after some time, unless the connection ends before.
+ * Connects the nodes of a {@link BeyondRun} or a {@link StoryRun}. Messages arrive in order after some time, unless the connection ends
+ * before.
  *
  * <p>Threading: one thread.
  */
-final class BeyondNetwork {
+final class OrderedNetwork {
     private static final long LONGEST_NS = 3_000_000;
 
     private final SimRandom random;
     private final @Nullable End[] ends;
+    /** By sender and receiver: whether messages wait. */
+    private final boolean[][] isHeld;
+
+    private @Nullable ObjIntConsumer<UnsafeBuffer> alteration;
     private long nowNs;
     private long messageCount;
 
-    BeyondNetwork(final SimRandom random, final int nodeCount) {
+    OrderedNetwork(final SimRandom random, final int nodeCount) {
         this.random = random;
         ends = new End[nodeCount + 1];
+        isHeld = new boolean[nodeCount + 1][nodeCount + 1];
     }
 
     /** Returns the messages sent so far. */
@@ -34,6 +42,25 @@ final class BeyondNetwork {
 
     void passTo(final long newNowNs) {
         nowNs = newNowNs;
+    }
+
+    /** Sets whether new messages from one node to another wait. Afterwards they arrive in order, unless the connection has ended. */
+    void hold(final int from, final int to, final boolean holds) {
+        isHeld[from][to] = holds;
+        final End receiver = ends[to];
+        if (!holds && receiver != null) {
+            receiver.held.stream().filter(arrival -> arrival.from == from).forEach(receiver.arrivals::add);
+            receiver.held.removeIf(arrival -> arrival.from == from);
+        }
+    }
+
+    /** Lets an action change each message until a node rejects one. The action gets the message and its sender. */
+    void alter(final ObjIntConsumer<UnsafeBuffer> action) {
+        alteration = action;
+    }
+
+    boolean isAltering() {
+        return alteration != null;
     }
 
     /** A node starts and is connected with all other running nodes. */
@@ -55,10 +82,7 @@ final class BeyondNetwork {
             ends[nodeId] = null;
             for (final End peer : ends) {
                 if (peer != null) {
-                    // The peer learns this later. Until then, its messages must not reach the node's next process.
-                    peer.isUp[nodeId] = false;
-                    peer.arrivals.removeIf(arrival -> arrival.from == nodeId);
-                    peer.arrivals.add(Arrival.of(nodeId, false));
+                    peer.disconnect(nodeId);
                 }
             }
         }
@@ -76,11 +100,33 @@ final class BeyondNetwork {
         private final int nodeId;
         private final FrameHandler handler;
         private final ArrayDeque<Arrival> arrivals = new ArrayDeque<>();
+        private final ArrayDeque<Arrival> held = new ArrayDeque<>();
         private final boolean[] isUp = new boolean[ends.length];
 
         private End(final int nodeId, final FrameHandler handler) {
             this.nodeId = nodeId;
             this.handler = handler;
+        }
+
+        /** This node learns it later. Until then, its messages must not reach the peer's next process. */
+        private void disconnect(final int peerId) {
+            isUp[peerId] = false;
+            arrivals.removeIf(arrival -> arrival.from == peerId);
+            held.removeIf(arrival -> arrival.from == peerId);
+            arrivals.add(Arrival.of(peerId, false));
+        }
+
+        /** A rejected message ends the connection, which is then opened again. */
+        private void onRejected(final int from) {
+            if (alteration == null) {
+                throw new IllegalStateException("a message is refused: from=" + from + ", to=" + nodeId);
+            }
+            alteration = null;
+            final End sender = Objects.requireNonNull(ends[from]);
+            disconnect(from);
+            sender.disconnect(nodeId);
+            arrivals.add(Arrival.of(from, true));
+            sender.arrivals.add(Arrival.of(nodeId, true));
         }
 
         @Override
@@ -98,7 +144,11 @@ final class BeyondNetwork {
             final UnsafeBuffer copy = new UnsafeBuffer(new byte[length + body.remaining()]);
             copy.putBytes(0, message, offset, length);
             copy.putBytes(length, body, body.position(), body.remaining());
-            peer.arrivals.add(new Arrival(nodeId, copy, false, nowNs + random.between(0, LONGEST_NS)));
+            if (alteration != null) {
+                alteration.accept(copy, nodeId);
+            }
+            (isHeld[nodeId][peerId] ? peer.held : peer.arrivals)
+                    .add(new Arrival(nodeId, copy, false, nowNs + random.between(0, LONGEST_NS)));
             return true;
         }
 
@@ -120,7 +170,7 @@ final class BeyondNetwork {
                         handler.onPeerDisconnected(arrival.from);
                     }
                 } else if (!handler.onFrame(arrival.from, arrival.message, 0, arrival.message.capacity())) {
-                    throw new IllegalStateException("a message is refused: from=" + arrival.from + ", to=" + nodeId);
+                    onRejected(arrival.from);
                 }
                 work++;
             }

@@ -1,0 +1,60 @@
+package io.balsa.simulation;
+
+import io.balsa.statemachine.StateHash;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A run that plays each of the {@link Stories} on a new cluster. The seed determines timeouts, delays and the numbers of entries.
+ *
+ * <p>Threading: one thread.
+ */
+final class StoryRun {
+    private record Story(String name, Consumer<StoryCluster> script) {}
+
+    private static final List<Story> STORIES = List.of(
+            new Story("old copy asks its voters", Stories::oldCopyAsksItsVoters),
+            new Story("second leader of a term", cluster -> Stories.termHasTwoLeaders(cluster, false)),
+            new Story("successor of the second leader", cluster -> Stories.termHasTwoLeaders(cluster, true)),
+            new Story("offer of a rival", Stories::rivalOffersASnapshot),
+            new Story("snapshot of a later leader", Stories::leaderGetsALaterSnapshot),
+            new Story("taken for a witness", Stories::nodeIsTakenForAWitness),
+            new Story("stalled handshakes", Stories::handshakesStall));
+
+    private final long seed;
+    private long simulatedNs;
+    private long messageCount;
+    private int ledTerms;
+    private long committedCount;
+
+    StoryRun(final long seed) {
+        this.seed = seed;
+    }
+
+    /** Runs to the end, or to the first violation. */
+    RunResult run() {
+        SimViolation violation = null;
+        for (int i = 0; i < STORIES.size() && violation == null; i++) {
+            try {
+                play(STORIES.get(i));
+            } catch (final SimViolation found) {
+                violation = new SimViolation(found.property(), STORIES.get(i).name() + ": " + found.text(), found);
+            } catch (final RuntimeException | Error thrown) {
+                violation = Simulation.unexpected(thrown);
+            }
+        }
+        // The time is not part of the hash, because TLS uses a real thread.
+        final long hash = StateHash.mix(committedCount, messageCount);
+        return new RunResult(violation, hash, simulatedNs, messageCount, 0, ledTerms, committedCount, new Effects());
+    }
+
+    private void play(final Story story) {
+        final StoryCluster cluster = new StoryCluster(SimRandom.of(seed, story.name(), 0));
+        story.script().accept(cluster);
+        cluster.stop();
+        simulatedNs += cluster.nowNs();
+        messageCount += cluster.network().messageCount();
+        ledTerms += cluster.checker().ledTerms();
+        committedCount += cluster.checker().committedCount();
+    }
+}
