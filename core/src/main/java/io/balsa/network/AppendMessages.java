@@ -92,7 +92,7 @@ final class AppendMessages {
             // then.
             counters.increment(NetworkCounter.APPENDS_WITHOUT_ROOM);
             if (takenCount == 0) {
-                if (origins.mayFollow(from, term, prevIndex, prevTerm)) {
+                if (origins.mayFollow(from, term, prevIndex, prevTerm) && !removeOtherTerm(from, term, prevTerm)) {
                     raft.onAppendWithoutRoom(from, term, prevIndex, prevTerm, commitIndex, readRound);
                 }
                 return null;
@@ -114,7 +114,7 @@ final class AppendMessages {
         return null;
     }
 
-    /** Handles a message that starts a term. Returns whether entries were removed. */
+    /** Compares the stamps if the first entry of the message has any. Returns whether entries were removed. */
     private boolean removeOtherTerm(final int from, final long term, final long prevTerm) {
         final int offset = entries.offsetAfter(0);
         final long fromIndex =

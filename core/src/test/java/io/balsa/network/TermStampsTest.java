@@ -77,6 +77,18 @@ class TermStampsTest {
         assertThat(raft.commitIndex()).isEqualTo(1);
     }
 
+    @Test
+    void shouldCommitNoEntriesOfTheOtherLeaderWhenItsDiskIsFull() {
+        final MemoryLogStore successor = withTerm3(logWithTerm2(SECOND, 3), SECOND);
+        successor.append(5, 3, EntryType.COMMAND, new UnsafeBuffer(new byte[100]), 0, 100);
+        log.fill();
+
+        send(successor, 3, 4, 2, 5);
+
+        assertThat(raft.lastIndex()).isEqualTo(log.lastIndex()).isEqualTo(1);
+        assertThat(raft.commitIndex()).isEqualTo(1);
+    }
+
     /** The later leader first sends the rest of term 2, which has no stamp. */
     @Test
     void shouldStopWhenItHasCommittedEntriesOfTheOtherLeader() {
