@@ -94,6 +94,25 @@ final class BadInputTest {
     }
 
     @Test
+    void shouldEndOnlyTheCallWhenItsRequestHasVeryManyEmptyPartsOfGzip() throws Exception {
+        final byte[] empty = RawClient.gzip(new byte[0]);
+        final ByteBuffer parts = ByteBuffer.allocate(500 * empty.length);
+        while (parts.hasRemaining()) {
+            parts.put(empty);
+        }
+        try (RawClient client = new RawClient(node.port(), WINDOW)) {
+            client.open(1, "KV/Put", "application/grpc", "grpc-encoding", "gzip");
+            client.send(DATA, 0, 1, RawClient.framed(1, 200 * parts.capacity()));
+            for (int i = 1; i <= 200; i++) {
+                client.send(DATA, i == 200 ? Http2Flags.END_STREAM : 0, 1, parts.array());
+            }
+
+            assertThat(client.result()).isNotEqualTo("0");
+            assertThat(client.call(3, "KV/Range", READ)).isEqualTo("0");
+        }
+    }
+
+    @Test
     void shouldEndTheConnectionWhenAFrameIsBad() throws Exception {
         assertThat(errorAfter(DATA, 0, 1, READ)).isEqualTo(Http2Error.PROTOCOL_ERROR);
         assertThat(errorAfter(HEADERS, Http2Flags.END_HEADERS, 2, (byte) 0x83)).isEqualTo(Http2Error.PROTOCOL_ERROR);

@@ -31,13 +31,34 @@ final class Compression {
                     .withDescription("grpc: Decompressor is not installed for grpc-encoding \"" + method + "\"")
                     .asRuntimeException();
         }
-        try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(request))) {
+        try (InputStream in = new BoundedGzip(request)) {
             return in.readNBytes(mostBytes);
         } catch (final IOException e) {
             throw Status.INTERNAL
                     .withDescription("grpc: failed to decompress the received message: " + e)
                     .withCause(e)
                     .asRuntimeException();
+        }
+    }
+
+    /** Data in gzip can have many parts. The JDK calls {@code read} recursively for each empty part, which could overflow the stack. */
+    private static final class BoundedGzip extends GZIPInputStream {
+        private static final int MAX_DEPTH = 16;
+
+        private int depth;
+
+        BoundedGzip(final byte[] request) throws IOException {
+            super(new ByteArrayInputStream(request));
+        }
+
+        @Override
+        public int read(final byte[] target, final int offset, final int length) throws IOException {
+            if (++depth > MAX_DEPTH) {
+                throw new IOException("too many empty parts");
+            }
+            final int count = super.read(target, offset, length);
+            depth--;
+            return count;
         }
     }
 }
