@@ -105,15 +105,18 @@ class JoinCommandTest {
     void shouldFindRoomForAWitnessWithoutWritingToTheLog(@TempDir final Path folder) {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 2)) {
             final ClusterMembers members = new ClusterMembers(nodes.clientAddresses(), 0, new UserOption(), System.out);
-            // The last entry of a new cluster activates the newest commands.
-            Spin.until(() -> nodes.node(1).status().commandVersion() > 0);
-            final long lastIndex = nodes.node(1).status().lastIndex();
+            Spin.until(() -> nodes.node(1).status().commitIndex() > 0);
 
-            members.checkRoomForWitness();
+            // The cluster may add entries for other reasons, but not each time.
+            Spin.until(() -> {
+                final long lastIndex = nodes.node(1).status().lastIndex();
+                members.checkRoomForWitness();
+                return members.survey().reports().stream().allMatch(report -> report.lastIndex() == lastIndex);
+            });
 
             assertThat(members.survey().reports())
-                    .extracting(StatusReport::lastIndex, StatusReport::voterCount, StatusReport::witnessCount)
-                    .containsOnly(tuple(lastIndex, 2, 0));
+                    .extracting(StatusReport::voterCount, StatusReport::witnessCount)
+                    .containsOnly(tuple(2, 0));
         }
     }
 
