@@ -36,6 +36,9 @@ final class EntriesToApply {
     }
 
     boolean drain(final RaftOutput output) {
+        if (state.commitIndex() <= takenIndex) {
+            return false;
+        }
         final long index = Math.min(state.commitIndex(), limit());
         if (index <= takenIndex || !state.isHardStateDurable()) {
             return false;

@@ -92,13 +92,18 @@ final class Persistence {
             return;
         }
         persistedSequence = sequence;
-        int run = 0;
-        while (run < runCount && firstSequences[run] <= sequence) {
-            persistedIndex = Math.max(persistedIndex, Math.min(lastIndexes[run], sequence + indexOffsets[run]));
-            run++;
+        // A run stays until the next one has begun to be durable, because it may be only partly durable.
+        while (runCount > 1 && firstSequences[1] <= sequence) {
+            countOldestRun(sequence);
+            dropOldestRun();
         }
-        // Keeps the newest of these runs, because it may be only partly durable.
-        dropRuns(run - 1);
+        if (runCount > 0 && firstSequences[0] <= sequence) {
+            countOldestRun(sequence);
+        }
+    }
+
+    private void countOldestRun(final long sequence) {
+        persistedIndex = Math.max(persistedIndex, Math.min(lastIndexes[0], sequence + indexOffsets[0]));
     }
 
     /** Requests a write of the hard state if it has changed. */
@@ -150,13 +155,11 @@ final class Persistence {
         }
     }
 
-    private void dropRuns(final int count) {
-        if (count > 0) {
-            runCount -= count;
-            System.arraycopy(firstSequences, count, firstSequences, 0, runCount);
-            System.arraycopy(indexOffsets, count, indexOffsets, 0, runCount);
-            System.arraycopy(lastIndexes, count, lastIndexes, 0, runCount);
-        }
+    private void dropOldestRun() {
+        runCount--;
+        System.arraycopy(firstSequences, 1, firstSequences, 0, runCount);
+        System.arraycopy(indexOffsets, 1, indexOffsets, 0, runCount);
+        System.arraycopy(lastIndexes, 1, lastIndexes, 0, runCount);
     }
 
     private static long[] doubled(final long[] values) {

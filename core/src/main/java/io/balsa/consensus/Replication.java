@@ -41,27 +41,26 @@ final class Replication {
                 tracker.progressAt(slot).oweHeartbeat();
             }
         }
+        // Removed members may be stopped as soon as their removal is committed.
+        // So the others must learn about the commit immediately.
+        final boolean isUrgent = state.memberships().isAnyCommitted(state.commitIndex());
+        final long commitToCarry = isUrgent || state.config().eagerCommit() ? state.commitIndex() : 0;
         boolean sent = false;
         for (int slot = 0; slot < tracker.memberCount(); slot++) {
             if (slot != ownSlot) {
-                sent |= replicate(output, slot) | heartbeat(output, slot);
+                sent |= replicate(output, slot, commitToCarry) | heartbeat(output, slot);
             }
         }
         return sent;
     }
 
-    private boolean replicate(final RaftOutput output, final int slot) {
+    private boolean replicate(final RaftOutput output, final int slot, final long commitToCarry) {
         final Progress progress = tracker.progressAt(slot);
         // If there is no snapshot yet, the leader continues with appends. The next snapshot may have to wait for an
-        // entry that cannot be
-        // committed without this member.
+        // entry that cannot be committed without this member.
         if (progress.needsSnapshot(state.terms().baseIndex()) && offerSnapshot(output, slot, progress)) {
             return true;
         }
-        // Removed members may be stopped as soon as their removal is committed. So the others must learn about the
-        // commit immediately.
-        final boolean isUrgent = state.memberships().isAnyCommitted(state.commitIndex());
-        final long commitToCarry = isUrgent || state.config().eagerCommit() ? state.commitIndex() : 0;
         final boolean isWitness = (tracker.membership().witnessMask() >>> slot & 1) != 0;
         final long lastIndex = isWitness ? lastIndexForWitnesses() : state.lastIndex();
         boolean sent = false;

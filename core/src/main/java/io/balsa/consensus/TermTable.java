@@ -21,6 +21,10 @@ public final class TermTable {
     private long baseTerm;
     private long lastIndex;
 
+    // A copy of the last run, or of the base if there is no run. Almost every lookup is for this run.
+    private long lastRunIndex;
+    private long lastTerm;
+
     /** Creates the table of an empty log. */
     public TermTable() {
         this(0, 0);
@@ -33,9 +37,7 @@ public final class TermTable {
      * @param baseTerm term of that entry
      */
     public TermTable(final long baseIndex, final long baseTerm) {
-        this.baseIndex = baseIndex;
-        this.baseTerm = baseTerm;
-        this.lastIndex = baseIndex;
+        reset(baseIndex, baseTerm);
     }
 
     /** Returns the index before the first entry of the log. */
@@ -50,7 +52,7 @@ public final class TermTable {
 
     /** Returns the term of the last entry. */
     public long lastTerm() {
-        return runCount == 0 ? baseTerm : runTerms[runCount - 1];
+        return lastTerm;
     }
 
     /**
@@ -61,12 +63,12 @@ public final class TermTable {
      * @return index of the first new entry
      */
     public long append(final long count, final long term) {
-        if (term < lastTerm() || count < 1) {
+        if (term < lastTerm || count < 1) {
             throw new InvariantViolation("the terms in a log must not decrease: lastIndex=" + lastIndex + ", lastTerm="
-                    + lastTerm() + ", term=" + term + ", count=" + count);
+                    + lastTerm + ", term=" + term + ", count=" + count);
         }
         final long firstIndex = lastIndex + 1;
-        if (runCount == 0 || runTerms[runCount - 1] != term) {
+        if (runCount == 0 || lastTerm != term) {
             addRun(firstIndex, term);
         }
         lastIndex += count;
@@ -83,6 +85,7 @@ public final class TermTable {
             runCount--;
         }
         lastIndex = Math.min(lastIndex, fromIndex - 1);
+        copyLastRun();
     }
 
     /**
@@ -105,6 +108,7 @@ public final class TermTable {
         if (runGoesOn) {
             firstIndexes[0] = index + 1;
         }
+        copyLastRun();
     }
 
     /** Removes all entries, because the log starts again after a snapshot. */
@@ -113,6 +117,7 @@ public final class TermTable {
         baseIndex = newBaseIndex;
         baseTerm = newBaseTerm;
         lastIndex = newBaseIndex;
+        copyLastRun();
     }
 
     /** Returns whether the term of {@code index} is known. This is true for the entries of the log and for the base. */
@@ -131,6 +136,9 @@ public final class TermTable {
      * @param index index from {@link #baseIndex()} to {@link #lastIndex()}, inclusive
      */
     public long termAt(final long index) {
+        if (isInLastRun(index)) {
+            return lastTerm;
+        }
         final int run = runOf(index);
         return run < 0 ? baseTerm : runTerms[run];
     }
@@ -143,6 +151,9 @@ public final class TermTable {
 
     /** Returns the last index of the run that contains {@code index}. This must be the index of an entry in the log. */
     public long lastIndexOfRun(final long index) {
+        if (isInLastRun(index)) {
+            return lastIndex;
+        }
         final int next = runOf(index) + 1;
         return next == runCount ? lastIndex : firstIndexes[next] - 1;
     }
@@ -162,6 +173,15 @@ public final class TermTable {
             candidate = firstIndexes[run] - 1;
         }
         return candidate;
+    }
+
+    private boolean isInLastRun(final long index) {
+        return index >= lastRunIndex && index <= lastIndex;
+    }
+
+    private void copyLastRun() {
+        lastRunIndex = runCount == 0 ? baseIndex : firstIndexes[runCount - 1];
+        lastTerm = runCount == 0 ? baseTerm : runTerms[runCount - 1];
     }
 
     private int runOf(final long index) {
@@ -184,6 +204,7 @@ public final class TermTable {
         firstIndexes[runCount] = firstIndex;
         runTerms[runCount] = term;
         runCount++;
+        copyLastRun();
     }
 
     private static long[] doubled(final long[] values) {
