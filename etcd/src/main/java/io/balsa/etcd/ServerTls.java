@@ -1,5 +1,6 @@
 package io.balsa.etcd;
 
+import io.balsa.disk.PathText;
 import io.balsa.tls.TlsConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
@@ -89,6 +90,6 @@ final class ServerTls {
         if (path.isEmpty()) {
             throw new IllegalArgumentException("setting missing: " + key + "; it names a PEM file");
         }
-        return Path.of(path);
+        return PathText.parse(path);
     }
 }
