@@ -55,10 +55,10 @@ record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out
             if (cluster.node(nodeId).isWitness()) {
                 throw new IllegalArgumentException("a witness never leads: node=" + nodeId + "; choose a full node");
             }
-            if (nodeIds.indexOf(nodeId) != nodeIds.lastIndexOf(nodeId)) {
-                throw new IllegalArgumentException("a node occurs twice: node=" + nodeId + "; name each node once");
-            }
         }
+        // The builder throws if a node would reject this list.
+        NodeConfig.builder()
+                .preferredLeaders(nodeIds.stream().mapToInt(Integer::intValue).toArray());
         return nodeIds.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
