@@ -110,7 +110,7 @@ final class TimerBuckets {
         int copied = 0;
         for (int chunk = heads[bucket]; copied < count; chunk = next[chunk]) {
             for (int bits = used[chunk]; bits != 0 && copied < count; bits &= bits - 1) {
-                places[copied++] = chunk * PLACES_PER_CHUNK + Integer.numberOfTrailingZeros(bits);
+                places[copied++] = firstPlace(chunk, bits);
             }
         }
     }
@@ -120,7 +120,7 @@ final class TimerBuckets {
         int count = 0;
         for (int chunk = heads[bucket]; chunk != NONE; chunk = next[chunk]) {
             for (int bits = used[chunk]; bits != 0; bits &= bits - 1) {
-                ids[count++] = idAt(chunk * PLACES_PER_CHUNK + Integer.numberOfTrailingZeros(bits));
+                ids[count++] = idAt(firstPlace(chunk, bits));
             }
         }
     }
@@ -129,9 +129,12 @@ final class TimerBuckets {
     long[] toArray(final int count) {
         final long[] copy = new long[2 * count];
         int length = 0;
-        for (int place = nextPlace(0); place != NONE; place = nextPlace(place + 1)) {
-            copy[length++] = idAt(place);
-            copy[length++] = expiryAt(place);
+        for (int chunk = 0; chunk < chunkCount; chunk++) {
+            for (int bits = used[chunk]; bits != 0; bits &= bits - 1) {
+                final int place = firstPlace(chunk, bits);
+                copy[length++] = idAt(place);
+                copy[length++] = expiryAt(place);
+            }
         }
         return copy;
     }
@@ -139,21 +142,18 @@ final class TimerBuckets {
     /** Returns a hash of all timers. It is a sum, so it does not depend on their places. */
     long hash() {
         long sum = 0;
-        for (int place = nextPlace(0); place != NONE; place = nextPlace(place + 1)) {
-            sum += StateHash.mix(idAt(place), expiryAt(place));
+        for (int chunk = 0; chunk < chunkCount; chunk++) {
+            for (int bits = used[chunk]; bits != 0; bits &= bits - 1) {
+                final int place = firstPlace(chunk, bits);
+                sum += StateHash.mix(idAt(place), expiryAt(place));
+            }
         }
         return sum;
     }
 
-    /** Returns the first place from this one on that has a timer, or {@link #NONE}. */
-    private int nextPlace(final int from) {
-        int wanted = FULL << (from % PLACES_PER_CHUNK);
-        for (int chunk = from / PLACES_PER_CHUNK; chunk < chunkCount; chunk++, wanted = FULL) {
-            if ((used[chunk] & wanted) != 0) {
-                return chunk * PLACES_PER_CHUNK + Integer.numberOfTrailingZeros(used[chunk] & wanted);
-            }
-        }
-        return NONE;
+    /** Returns the place in a chunk for the lowest of these bits. */
+    private static int firstPlace(final int chunk, final int bits) {
+        return chunk * PLACES_PER_CHUNK + Integer.numberOfTrailingZeros(bits);
     }
 
     private int addChunk(final int bucket) {
