@@ -36,18 +36,17 @@ final class ClockImage {
     /** The id and the expiry of each timer. */
     private final long[] timers;
 
-    private final int timerCount;
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[TIMERS_PER_WRITE * TIMER_LENGTH]);
     private int written = -1;
 
     ClockImage(final long timeMs, final TimerQueue queue) {
         this.timeMs = timeMs;
         timers = queue.toArray();
-        timerCount = queue.size();
     }
 
     /** Writes the next part. Returns whether more parts follow. */
     boolean write(final SnapshotSink sink) throws IOException {
+        final int timerCount = timers.length / 2;
         if (written < 0) {
             buffer.putInt(0, MARK, ORDER);
             buffer.putInt(4, timerCount, ORDER);
