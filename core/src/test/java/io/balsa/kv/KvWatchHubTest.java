@@ -92,9 +92,7 @@ class KvWatchHubTest {
         Seeds.forEach(KvWatchHubTest.class, 4, seed -> {
             final Random random = new Random(seed);
             final KvHarness kv = new KvHarness(3_000);
-            final KvClient client = KvHistoryTest.clientOf(kv);
-            kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
-            client.limitHistory(HistoryLimits.EVERYTHING);
+            final KvClient client = clientWithHistory(kv);
             final List<Replica> replicas = new ArrayList<>();
             final List<KvRange> ranges = new ArrayList<>();
             try (KvWatchHub hub = new KvWatchHub(query -> query(kv, query), 1)) {
@@ -183,11 +181,8 @@ class KvWatchHubTest {
     void shouldReadATransactionAgainWhenANodeWithoutItAnswersInBetween() {
         final KvHarness newest = new KvHarness(5_000);
         final KvHarness behind = new KvHarness(5_000);
-        for (final KvHarness each : List.of(newest, behind)) {
-            each.raiseVersion(KvRequestLayout.COMMAND_VERSION);
-            KvHistoryTest.clientOf(each).limitHistory(HistoryLimits.EVERYTHING);
-        }
-        final KvClient client = KvHistoryTest.clientOf(newest);
+        clientWithHistory(behind);
+        final KvClient client = clientWithHistory(newest);
         client.put(new byte[] {'a'}, new byte[0]);
         client.transact(KvTxn.create()
                 .then(KvPut.of(new byte[] {'b'}, new byte[3_000]), KvPut.of(new byte[] {'c'}, new byte[3_000])));
@@ -208,9 +203,7 @@ class KvWatchHubTest {
     @Test
     void shouldOmitThePreviousRecordsOfOneTransactionWhenTheyAreTooLarge() {
         final KvHarness kv = new KvHarness(5_000);
-        final KvClient client = KvHistoryTest.clientOf(kv);
-        kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
-        client.limitHistory(HistoryLimits.EVERYTHING);
+        final KvClient client = clientWithHistory(kv);
         for (final byte key : new byte[] {'a', 'b', 'c', 'z'}) {
             client.put(new byte[] {key}, new byte[3_000]);
         }
@@ -231,9 +224,7 @@ class KvWatchHubTest {
     @Test
     void shouldHandOutChangesWhenAUserMayReadOnlySomeRanges() {
         final KvHarness kv = new KvHarness();
-        final KvClient client = KvHistoryTest.clientOf(kv);
-        kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
-        client.limitHistory(HistoryLimits.EVERYTHING);
+        final KvClient client = clientWithHistory(kv);
         client.users().putRole("reader", permission("a/"), permission("c/"));
         client.users().putUser("ann", "secret", "reader");
         client.users().putUser("admin", "strong", KvRights.ROOT);
@@ -279,9 +270,7 @@ class KvWatchHubTest {
     @Test
     void shouldContinueWhenThereWasNoHeapForTheChanges() {
         final KvHarness kv = new KvHarness();
-        final KvClient client = KvHistoryTest.clientOf(kv);
-        kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
-        client.limitHistory(HistoryLimits.EVERYTHING);
+        final KvClient client = clientWithHistory(kv);
         final AtomicBoolean hasFailed = new AtomicBoolean();
         final Replica replica = new Replica(1, client.read(KvRead.of(KvRange.all())));
         try (KvWatchHub hub = new KvWatchHub(
@@ -305,9 +294,7 @@ class KvWatchHubTest {
     @Test
     void shouldServeAllWatchersWhenOneWatchesALongestKey() {
         final KvHarness kv = new KvHarness();
-        final KvClient client = KvHistoryTest.clientOf(kv);
-        kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
-        client.limitHistory(HistoryLimits.EVERYTHING);
+        final KvClient client = clientWithHistory(kv);
         final KvRecords empty = client.read(KvRead.of(KvRange.all()));
         final Replica replica = new Replica(1, empty);
         final KvRange longest = KvRange.key("z".repeat(KvRequestLayout.MAX_KEY_LENGTH));
@@ -370,9 +357,7 @@ class KvWatchHubTest {
     @Test
     void shouldReadOlderChangesOnceForWatchersAtTheSamePositionAndNotForBusyOnes() {
         final KvHarness kv = new KvHarness();
-        final KvClient client = KvHistoryTest.clientOf(kv);
-        kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
-        client.limitHistory(HistoryLimits.EVERYTHING);
+        final KvClient client = clientWithHistory(kv);
         client.put(new byte[1], new byte[0]);
         final AtomicInteger answersWithChanges = new AtomicInteger();
         final AtomicInteger served = new AtomicInteger();
@@ -415,6 +400,14 @@ class KvWatchHubTest {
         }
 
         assertThat(answersWithChanges).hasValue(1);
+    }
+
+    /** Lets the store keep all changes from now on, and returns a client of it. */
+    private static KvClient clientWithHistory(final KvHarness kv) {
+        kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+        final KvClient client = KvHistoryTest.clientOf(kv);
+        client.limitHistory(HistoryLimits.EVERYTHING);
+        return client;
     }
 
     private static KvRights.Permission permission(final String prefix) {
