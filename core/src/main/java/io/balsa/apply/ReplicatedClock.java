@@ -22,6 +22,7 @@ final class ReplicatedClock implements Timers {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TimeEntryDecoder entry = new TimeEntryDecoder();
     private long timeMs;
+    private long expiryTerm;
 
     /** @param stateMachine gets the clock if it is a {@link TimedStateMachine} */
     ReplicatedClock(final StateMachine stateMachine, final MachineCalls calls) {
@@ -48,7 +49,9 @@ final class ReplicatedClock implements Timers {
         if (!timers.tryExpire(timeMs)) {
             return true;
         }
+        expiryTerm = cursor.term();
         calls.expire(timed, timers.expiredId(), timers.expiredAt());
+        expiryTerm = 0;
         return false;
     }
 
@@ -104,6 +107,11 @@ final class ReplicatedClock implements Timers {
     @Override
     public long expiryMs(final long timerId) {
         return timers.expiryOf(timerId);
+    }
+
+    @Override
+    public long expiryTerm() {
+        return expiryTerm;
     }
 
     @Override

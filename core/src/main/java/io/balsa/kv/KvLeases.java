@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.balsa.kv.store.LeaseTable;
 import io.balsa.kv.store.RevisionStore;
+import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.Timers;
 import java.util.Objects;
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Creates, renews and ends leases. Each lease has a timer with the same id, which expires when the lease ends.
  *
  * <p>Leases are paused while the cluster has no leader, because no client can renew them then. To detect this, a timer (the <em>pulse</em>)
- * expires each second while there are leases. If the pulse is late, all leases are extended by the delay, which is called <em>lost
- * time</em>. The same happens if the clock of a new leader is ahead of the previous leader's clock.
+ * expires each second while there are leases. If the pulse is late, or if the leader has changed, all leases are extended by the time
+ * since the previous pulse. This is called <em>lost time</em>. It also covers a new leader whose clock is ahead.
  *
  * <p>There may be very many leases, so only the total lost time is updated at that moment. When the timer of a lease expires, the lease is
  * extended by the time that was lost since its last renewal.
@@ -41,6 +42,8 @@ final class KvLeases {
     private static final int KEYS_AT_ONCE = 10_000;
     /** Key of the lost time in milliseconds, which is stored as the version of the entry. */
     private static final UnsafeBuffer LOST = new UnsafeBuffer("lost".getBytes(US_ASCII));
+    /** Key of the term of the last pulse, also stored as a version. It exists since {@link KvRequestLayout#LEASE_TERMS_SINCE}. */
+    private static final UnsafeBuffer TERM = new UnsafeBuffer("leader".getBytes(US_ASCII));
 
     private final RevisionStore store;
     private final LeaseTable leases;
@@ -55,7 +58,7 @@ final class KvLeases {
         this.timers = timers;
     }
 
-    void grant(final KvRequest request, final long index, final ResponseWriter response) {
+    void grant(final KvRequest request, final CommittedCommand command, final ResponseWriter response) {
         final long ttlMs = number(request, 0);
         if (ttlMs < 1 || ttlMs > KvLeaseLayout.MAX_TTL_MS) {
             reads.answer(response, KvStatus.MALFORMED);
@@ -63,7 +66,7 @@ final class KvLeases {
         }
         long id = request.argument();
         if (id == 0) {
-            id = index;
+            id = command.index();
             while (leases.exists(id)) {
                 id++;
             }
@@ -73,9 +76,7 @@ final class KvLeases {
         }
         leases.put(id, ttlMs, lostMs());
         timers().schedule(id, endMs(ttlMs));
-        if (timers().expiryMs(PULSE) == Timers.NOT_SCHEDULED) {
-            timers().schedule(PULSE, timers().timeMs() + PULSE_MS);
-        }
+        keepPulse(command);
         begin(response, false, 0);
         put(response, 0, id);
         put(response, 1, ttlMs);
@@ -93,7 +94,7 @@ final class KvLeases {
         reads.answer(response, KvStatus.OK);
     }
 
-    void renew(final KvRequest request, final ResponseWriter response) {
+    void renew(final KvRequest request, final CommittedCommand command, final ResponseWriter response) {
         final int count = request.valueLength() / Long.BYTES;
         if (KvLeaseLayout.BODY + request.valueLength() > response.capacity()) {
             reads.answer(response, KvStatus.TOO_MANY_OPERATIONS);
@@ -106,6 +107,7 @@ final class KvLeases {
             final long ttlMs = leases.ttlMs(id);
             if (ttlMs > 0) {
                 timers().schedule(id, endMs(ttlMs));
+                keepPulse(command);
                 if (leases.lostMs(id) != lostMs) {
                     leases.put(id, ttlMs, lostMs);
                 }
@@ -115,15 +117,30 @@ final class KvLeases {
         end(response, count);
     }
 
+    /** Starts the pulse if it has stopped. Also stores its term, if that is not known yet. */
+    private void keepPulse(final CommittedCommand command) {
+        final boolean hasStopped = timers().expiryMs(PULSE) == Timers.NOT_SCHEDULED;
+        if (hasStopped) {
+            timers().schedule(PULSE, timers().timeMs() + PULSE_MS);
+        }
+        if (command.version() >= KvRequestLayout.LEASE_TERMS_SINCE && (hasStopped || stored(TERM) == 0)) {
+            store(TERM, command.term());
+        }
+    }
+
     /** Handles an expired timer: the pulse, or the timer of a lease. */
     void expire(final long id, final long expiryMs) {
         final long nowMs = timers().timeMs();
         final long pulseMs = id == PULSE ? expiryMs : timers().expiryMs(PULSE);
-        final boolean hasLostTime = nowMs - pulseMs >= LATE_MS;
+        final long term = stored(TERM);
+        final boolean isNewLeader = term != 0 && term != timers().expiryTerm();
+        final boolean hasLostTime = pulseMs != Timers.NOT_SCHEDULED && (isNewLeader || nowMs - pulseMs >= LATE_MS);
+        if (isNewLeader) {
+            store(TERM, timers().expiryTerm());
+        }
         if (hasLostTime) {
             // Up to one more pulse may be lost, because it is not known when the last leader stopped.
-            final long lostMs = lostMs() + nowMs - pulseMs + PULSE_MS;
-            store.system().put(LOST, 0, LOST.capacity(), LOST, 0, 0, lostMs);
+            store(LOST, lostMs() + nowMs - pulseMs + PULSE_MS);
         }
         if (id != PULSE) {
             endOrContinue(id, expiryMs);
@@ -146,8 +163,17 @@ final class KvLeases {
 
     /** Returns the total time for which leases were paused. */
     private long lostMs() {
-        store.system().seek(LOST, 0, LOST.capacity());
+        return stored(LOST);
+    }
+
+    /** Returns a stored number, 0 if there is none. */
+    private long stored(final UnsafeBuffer name) {
+        store.system().seek(name, 0, name.capacity());
         return store.system().version();
+    }
+
+    private void store(final UnsafeBuffer name, final long number) {
+        store.system().put(name, 0, name.capacity(), name, 0, 0, number);
     }
 
     /** Returns how long a lease was paused since its timer was set. */

@@ -29,7 +29,8 @@ import org.agrona.MutableDirectBuffer;
  *   TRANSACTION           -            a transaction        0                                 -
  *   COMPACT               -            -                    oldest revision to keep           -
  *   LIMIT_HISTORY         -            three limits         0                                 -
- *   READ       (query)    -            a read               0                                 -
+ *   READ       (query)    -            a read               number of changes of its revision -
+ *                                                           that the read sees, 0: all
  *   STATE      (query)    -            -                    0                                 -
  *   CHANGES    (query)    -            a range and the      0                                 -
  *                                      first revision
@@ -52,13 +53,17 @@ public final class KvRequestLayout {
     /** Version of this layout. */
     public static final int FORMAT = 1;
     /** Newest version of the store's commands; see {@link io.balsa.statemachine.StateMachine#commandVersion}. */
-    public static final int COMMAND_VERSION = 4;
+    public static final int COMMAND_VERSION = 5;
     /** First command version in which changes have revisions. */
     static final int REVISIONS_SINCE = 2;
     /** First command version in which the user of a session has rights. */
     static final int SESSION_USERS_SINCE = 3;
     /** First command version in which clients can raise alarms. */
     static final int ALARMS_SINCE = 4;
+    /** First command version in which leases are extended at each change of leader, however short. */
+    static final int LEASE_TERMS_SINCE = 5;
+    /** First command version in which a read can show the state inside a transaction. */
+    static final int INNER_READS_SINCE = 5;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
     /** Maximum length of a key in bytes. */

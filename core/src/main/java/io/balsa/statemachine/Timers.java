@@ -35,6 +35,12 @@ public interface Timers {
     /** Returns the time at which a timer expires, or {@link #NOT_SCHEDULED}. */
     long expiryMs(long timerId);
 
+    /**
+     * During {@link TimedStateMachine#onTimer}, returns the term of the leader that has let the timer expire. At all other times, it
+     * returns 0. Between two terms, the clock may jump: the cluster had no leader, or the clock of the new leader is ahead.
+     */
+    long expiryTerm();
+
     /** Returns the number of timers that have not expired. */
     int count();
 }

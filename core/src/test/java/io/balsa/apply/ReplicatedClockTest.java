@@ -68,6 +68,22 @@ class ReplicatedClockTest {
     }
 
     @Test
+    void shouldNameTheTermOnlyWhileATimerExpires() {
+        log.time(1_000);
+        command("at 7 1500");
+        command("at 8 1600");
+        log.time(1_500);
+        log.term(3);
+        log.time(1_600);
+        final Replica replica = new Replica();
+
+        replica.applyAll();
+
+        assertThat(replica.expiryTerms).containsExactly(1L, 3L);
+        assertThat(replica.timers().expiryTerm()).isZero();
+    }
+
+    @Test
     void shouldMoveAndCancelTimers() {
         log.time(1_000);
         command("at 7 1500");
@@ -228,6 +244,7 @@ class ReplicatedClockTest {
     /** The part of a node that applies commands. The state machine writes down what happens to it. */
     private final class Replica implements TimedStateMachine, StateSnapshot {
         private final List<String> journal = new ArrayList<>();
+        private final List<Long> expiryTerms = new ArrayList<>();
         private final ApplyAgent apply = agent(this);
         private @Nullable Timers timers;
 
@@ -281,6 +298,7 @@ class ReplicatedClockTest {
                 journal.add("throws");
                 throw new IllegalStateException("asked to fail");
             }
+            expiryTerms.add(timers().expiryTerm());
             journal.add("timer " + timerId + " for " + expiryMs + "@" + timers().timeMs());
             if (timerId < 0) {
                 timers().schedule(timerId, 0);

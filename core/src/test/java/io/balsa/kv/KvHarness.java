@@ -69,6 +69,7 @@ public final class KvHarness implements AutoCloseable {
     private static final class Command implements CommittedCommand {
         private int version;
         private long index;
+        private long term;
         private long timeMs;
         private DirectBuffer buffer = new UnsafeBuffer(new byte[0]);
         private int offset;
@@ -81,7 +82,7 @@ public final class KvHarness implements AutoCloseable {
 
         @Override
         public long term() {
-            return 1;
+            return term;
         }
 
         @Override
@@ -133,6 +134,7 @@ public final class KvHarness implements AutoCloseable {
             replica.applyQuietly(buffer, offset, length);
         }
         command.index++;
+        command.term = timers.term;
         command.timeMs = timers.timeMs();
         command.buffer = buffer;
         command.offset = offset;

@@ -79,6 +79,48 @@ class KvLeaseTest {
         assertThat(kv.timers.count()).as("timers without leases").isZero();
     }
 
+    @Test
+    void shouldNotCountAShortTimeWithoutALeader() {
+        for (final int ttlMs : new int[] {600, 1_000, TTL_MS}) {
+            for (final int lostMs : new int[] {0, 300, 700, 1_200}) {
+                put("key", client.grantLease(Duration.ofMillis(ttlMs)).id());
+                kv.timers.advance(kv.machine, 200);
+                kv.timers.term++;
+                kv.timers.jump(kv.machine, lostMs);
+                kv.timers.advance(kv.machine, ttlMs - 200);
+                assertThat(keys()).as("ttl=%s, lost=%s", ttlMs, lostMs).containsExactly("key");
+                kv.timers.advance(kv.machine, 1_200);
+                assertThat(keys()).as("ttl=%s, lost=%s", ttlMs, lostMs).isEmpty();
+                kv.timers.advance(kv.machine, 1_000);
+            }
+        }
+    }
+
+    @Test
+    void shouldNotExtendALeaseWhenTheLeaderChangedWhileThereWasNone() {
+        client.revokeLease(client.grantLease(Duration.ofMillis(TTL_MS)).id());
+        kv.timers.advance(kv.machine, 1_000);
+        kv.timers.term++;
+        put("key", client.grantLease(Duration.ofMillis(TTL_MS)).id());
+        kv.timers.advance(kv.machine, TTL_MS + 100);
+        assertThat(keys()).isEmpty();
+    }
+
+    /** Until the command version is raised, an older build may apply the same log. */
+    @Test
+    void shouldNoticeAShortChangeOfLeaderOnlyAfterTheUpgrade() {
+        for (final boolean isUpgraded : new boolean[] {false, true}) {
+            kv.raiseVersion(KvRequestLayout.LEASE_TERMS_SINCE - 1);
+            final long lease = client.grantLease(Duration.ofMillis(TTL_MS)).id();
+            put("key", lease);
+            kv.raiseVersion(KvRequestLayout.LEASE_TERMS_SINCE - (isUpgraded ? 0 : 1));
+            client.renewLease(lease);
+            kv.timers.term++;
+            kv.timers.advance(kv.machine, TTL_MS + 100);
+            assertThat(keys()).hasSize(isUpgraded ? 1 : 0);
+        }
+    }
+
     /** With very many leases, a loop over all of them would take so long that the new leader loses its role as well. */
     @Test
     void shouldChangeNoLeaseWhenTimeIsLost() {

@@ -11,6 +11,8 @@ final class ManualTimers implements Timers {
     private long timeMs = 1_000_000;
     /** Number of calls of {@link #schedule} so far. */
     int scheduled;
+    /** Term of the current leader. */
+    long term = 1;
 
     /** Moves the clock in one step, as the first entry of a new leader does. */
     void jump(final TimedStateMachine machine, final long ms) {
@@ -53,6 +55,11 @@ final class ManualTimers implements Timers {
     @Override
     public long expiryMs(final long timerId) {
         return expiries.getOrDefault(timerId, NOT_SCHEDULED);
+    }
+
+    @Override
+    public long expiryTerm() {
+        return term;
     }
 
     @Override

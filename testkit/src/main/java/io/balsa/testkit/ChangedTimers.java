@@ -41,6 +41,11 @@ final class ChangedTimers implements Timers {
     }
 
     @Override
+    public long expiryTerm() {
+        return timers().expiryTerm();
+    }
+
+    @Override
     public int count() {
         return timers().count();
     }
