@@ -30,7 +30,8 @@ final class KvChangeFeed {
     }
 
     void run(final KvItem request, final ResponseWriter response) {
-        if (request.number() < store.firstRecorded()) {
+        final long oldest = request.has(KvItemLayout.WITH_COMPACTED) ? store.firstUnreleased() : store.firstRecorded();
+        if (request.number() < oldest) {
             KvResultWriter.answer(response, KvStatus.COMPACTED, store.firstRecorded());
             return;
         }

@@ -34,7 +34,14 @@ final class KvChangeReader {
 
     /** @throws KvException with {@link KvStatus#COMPACTED} if the store no longer has all changes since the revision */
     KvChanges read(final KvRange range, final long fromRevision, final boolean withPrevious) {
-        KvChanges part = KvChanges.decode(queries.apply(KvChanges.toQuery(range, fromRevision, 0, withPrevious)));
+        return read(range, fromRevision, withPrevious, false);
+    }
+
+    /** @param withCompacted whether to accept compacted changes that the node still has */
+    KvChanges read(
+            final KvRange range, final long fromRevision, final boolean withPrevious, final boolean withCompacted) {
+        final int flags = withPrevious ? KvItemLayout.WITH_PREVIOUS : 0;
+        KvChanges part = part(range, fromRevision, 0, withCompacted ? flags | KvItemLayout.WITH_COMPACTED : flags);
         final List<KvChange> changes = new ArrayList<>();
         long previousBytes = 0;
         while (true) {
@@ -51,19 +58,22 @@ final class KvChangeReader {
             if (previousBytes > mostPreviousBytes) {
                 return readWithoutPrevious(range, fromRevision, unfinished);
             }
-            part = KvChanges.decode(queries.apply(part.next(range, withPrevious)));
+            part = part(range, unfinished, part.skipped(), flags | KvItemLayout.WITH_COMPACTED);
             if (part.revision() < unfinished) {
                 // This answer came from another node, which is behind. An incomplete revision must not be returned, so
-                // the caller reads
-                // everything again.
+                // the caller reads everything again.
                 return new KvChanges(part.revision(), fromRevision, 0, List.of());
             }
         }
     }
 
+    private KvChanges part(final KvRange range, final long fromRevision, final long skipped, final int flags) {
+        return KvChanges.decode(queries.apply(KvChanges.query(range, fromRevision, skipped, flags)));
+    }
+
     /** Reads changes up to a revision. Later changes will be read with their previous records. */
     private KvChanges readWithoutPrevious(final KvRange range, final long fromRevision, final long lastRevision) {
-        final KvChanges found = read(range, fromRevision, false);
+        final KvChanges found = read(range, fromRevision, false, true);
         return new KvChanges(
                 found.revision(),
                 Math.min(found.nextRevision(), lastRevision + 1),

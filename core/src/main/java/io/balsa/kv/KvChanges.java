@@ -10,8 +10,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A part of the changes since some revision.
  *
- * <p>A part ends at the end of a revision, unless a single revision needs several responses. {@link #next} returns the request for the
- * following part, even if there are no changes yet.
+ * <p>A part ends at the end of a revision, unless a single revision needs several responses. The following part starts at
+ * {@link #nextRevision}, after {@link #skipped} changes.
  *
  * <pre>
  *   0                16               24               32
@@ -47,26 +47,19 @@ public record KvChanges(long revision, long nextRevision, long skipped, List<KvC
      */
     public static byte[] toQuery(
             final KvRange range, final long fromRevision, final long skipped, final boolean withPrevious) {
+        return query(range, fromRevision, skipped, withPrevious ? KvItemLayout.WITH_PREVIOUS : 0);
+    }
+
+    /** @param flags flags of {@link KvItemLayout} */
+    static byte[] query(final KvRange range, final long fromRevision, final long skipped, final int flags) {
         final int length = KvItemLayout.HEADER_LENGTH + range.length() + Long.BYTES;
         final byte[] request = new byte[KvRequestLayout.HEADER_LENGTH + length];
         final UnsafeBuffer buffer = new UnsafeBuffer(request);
         KvRequestLayout.putHeader(buffer, 0, KvRequestLayout.CHANGES, 0, length, 0);
         final int at = KvItemLayout.putItem(
-                buffer,
-                KvRequestLayout.HEADER_LENGTH,
-                KvItemLayout.CHANGES,
-                withPrevious ? KvItemLayout.WITH_PREVIOUS : 0,
-                0,
-                range,
-                Long.BYTES,
-                fromRevision);
+                buffer, KvRequestLayout.HEADER_LENGTH, KvItemLayout.CHANGES, flags, 0, range, Long.BYTES, fromRevision);
         KvItemLayout.putOption(buffer, at, 0, skipped);
         return request;
-    }
-
-    /** Encodes the query for the part after this one. */
-    public byte[] next(final KvRange range, final boolean withPrevious) {
-        return toQuery(range, nextRevision, skipped, withPrevious);
     }
 
     /** Returns whether this part contains all changes up to {@link #revision}. */

@@ -270,12 +270,24 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Executes a transaction.
+     * Executes a transaction. If its records may not fit into one response, pass the result to {@link #complete}.
      *
      * @throws KvException if the store rejects it, see {@link KvStatus}; nothing is changed
      */
     public KvTxnResult transact(final KvTxn transaction) {
         return KvTxnResult.decode(commands.apply(transaction.toCommand()));
+    }
+
+    /**
+     * Returns the result of a transaction with the records and values that did not fit into its response. They show the same moment
+     * inside the transaction as the others.
+     *
+     * @throws KvException with {@link KvStatus#COMPACTED} if the history does not contain that moment; the transaction stays executed
+     */
+    public KvTxnResult complete(final KvTxn transaction, final KvTxnResult result) {
+        final KvPagedTxn paged = new KvPagedTxn(transaction, result);
+        paged.reads().forEach(read -> read.run(readers.apply(ReadMode.LINEARIZABLE)));
+        return paged.result();
     }
 
     /** Returns the size and the revisions of the store. */

@@ -32,6 +32,10 @@ public final class KvDelete implements KvOperation {
         return this;
     }
 
+    KvRange range() {
+        return range;
+    }
+
     @Override
     public int length() {
         return KvItemLayout.HEADER_LENGTH + range.length();

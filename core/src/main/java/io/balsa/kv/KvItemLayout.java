@@ -55,6 +55,8 @@ final class KvItemLayout {
     static final int KEYS_ONLY = 8;
     /** Return no records. */
     static final int COUNT_ONLY = 16;
+    /** Also return compacted changes, if the node still has them. */
+    static final int WITH_COMPACTED = 32;
 
     /** Bit in the order of a read: from the greatest to the least. The other bits are a {@link KvSort}. */
     static final int DESCENDING = 0x80;

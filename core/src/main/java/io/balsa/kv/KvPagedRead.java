@@ -21,6 +21,9 @@ public final class KvPagedRead {
     private static final int MOST_ATTEMPTS = 10;
 
     private final KvRead read;
+    /** Number of changes of the revision that the read sees, 0 for all. */
+    private final long changeCount;
+
     private final List<KvRecord> records = new ArrayList<>();
     /** Revision of all parts. For a read of the newest revision, it is 0 until the first response. */
     private long revision;
@@ -35,17 +38,24 @@ public final class KvPagedRead {
     public KvPagedRead(final KvRead read) {
         this.read = read;
         revision = read.revision();
+        changeCount = 0;
     }
 
     /**
      * Continues a result that may contain only a part of the records.
      *
      * @param read reads the same records
-     * @param first the result, for example of a transaction
+     * @param first the result
      * @param revision revision of its records
      */
     public KvPagedRead(final KvRead read, final KvRecords first, final long revision) {
+        this(read, first, revision, 0);
+    }
+
+    /** Continues a result from inside a transaction, after a number of its changes. */
+    KvPagedRead(final KvRead read, final KvRecords first, final long revision, final long changeCount) {
         this.read = read;
+        this.changeCount = changeCount;
         this.revision = revision;
         add(first);
     }
@@ -57,9 +67,9 @@ public final class KvPagedRead {
             return KvRead.of(KvRange.key(last.key()))
                     .revision(revision)
                     .valueFrom(last.value().length)
-                    .toQuery();
+                    .toQuery(changeCount);
         }
-        return isCut ? read.continued(revision, records).toQuery() : null;
+        return isCut ? read.continued(revision, records).toQuery(changeCount) : null;
     }
 
     /**
@@ -127,13 +137,15 @@ public final class KvPagedRead {
     }
 
     /**
-     * Adds the next bytes of the last value. If one transaction has both set and replaced the value, no revision contains it. The value
-     * then stays truncated.
+     * Adds the next bytes of the last value. If one transaction has both set and replaced the value, a read of its whole revision does not
+     * find it. The value then stays truncated.
      */
     private void addToValue(final List<KvRecord> same) {
         final int last = records.size() - 1;
         final KvRecord found = records.get(last);
         if (same.isEmpty()
+                || same.get(0).changeCount() != found.changeCount()
+                || same.get(0).createRevision() != found.createRevision()
                 || same.get(0).valueLength() != found.valueLength()
                 || same.get(0).value().length == 0) {
             isValueCut = false;

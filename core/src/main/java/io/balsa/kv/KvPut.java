@@ -49,6 +49,10 @@ public final class KvPut implements KvOperation {
         return this;
     }
 
+    KvRange range() {
+        return key;
+    }
+
     @Override
     public int length() {
         return KvItemLayout.HEADER_LENGTH + key.length() + value.length;

@@ -8,7 +8,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Reads the records of a range, either as a query of its own or within a transaction.
  *
  * <p>A response contains as many records as fit. If {@link KvRecords#isCut} is true, continue with the same read at {@link #revision}
- * {@link KvRecords#revision} and {@link #after} the last key. All parts then show the same revision.
+ * {@link KvRecords#revision} and {@link #after} the last key. All parts then show the same revision. To continue a read of a transaction,
+ * use {@link KvPagedTxn}.
  *
  * <p>Threading: one thread until it is encoded. Ownership: arrays are not copied and must not change.
  */
@@ -97,9 +98,14 @@ public final class KvRead implements KvOperation {
 
     /** Encodes the read as a query to the store. */
     public byte[] toQuery() {
+        return toQuery(0);
+    }
+
+    /** @param changeCount number of changes of the revision that the read sees, 0 for all */
+    byte[] toQuery(final long changeCount) {
         final byte[] bytes = new byte[KvRequestLayout.HEADER_LENGTH + length()];
         final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
-        KvRequestLayout.putHeader(buffer, 0, KvRequestLayout.READ, 0, length(), 0);
+        KvRequestLayout.putHeader(buffer, 0, KvRequestLayout.READ, 0, length(), changeCount);
         encode(buffer, KvRequestLayout.HEADER_LENGTH);
         return bytes;
     }

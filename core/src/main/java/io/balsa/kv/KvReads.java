@@ -43,6 +43,16 @@ final class KvReads {
     /** Executes a read that has passed {@link #check}, and writes its result. */
     void run(final KvItem read, final KvResultWriter results) {
         store.show(cursor, read.number() > 0 ? read.number() : Long.MAX_VALUE);
+        runShown(read, results);
+    }
+
+    /** Executes a read that sees only the first changes of its revision. All changes of that revision must be in the history. */
+    void runInside(final KvItem read, final long changeCount, final KvResultWriter results) {
+        store.showInside(cursor, read.number(), changeCount);
+        runShown(read, results);
+    }
+
+    private void runShown(final KvItem read, final KvResultWriter results) {
         results.beginResult(KvItemLayout.READ);
         final DirectBuffer buffer = read.buffer();
         if (read.isOneKey()) {

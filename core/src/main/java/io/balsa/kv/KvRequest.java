@@ -61,7 +61,9 @@ final class KvRequest {
             case KvRequestLayout.GET ->
                 check(length, valueLength == 0 && argument >= 0 && argument <= MAX_VALUE_LENGTH);
             case KvRequestLayout.SCAN -> checkScan(length);
-            case KvRequestLayout.TRANSACTION, KvRequestLayout.READ, KvRequestLayout.CHANGES -> checkItems(length);
+            case KvRequestLayout.TRANSACTION, KvRequestLayout.CHANGES -> checkItems(length, argument == 0);
+            case KvRequestLayout.READ ->
+                checkItems(length, argument == 0 || (argument > 0 && version >= KvRequestLayout.INNER_READS_SINCE));
             case KvRequestLayout.COMPACT, KvRequestLayout.RAISE_ALARM, KvRequestLayout.DISARM_ALARM ->
                 check(length, keyLength == 0 && valueLength == 0);
             case KvRequestLayout.STATE, KvRequestLayout.ALARMS, KvRequestLayout.OWN_RIGHTS ->
@@ -99,8 +101,8 @@ final class KvRequest {
     }
 
     /** Checks a request whose value has a layout of its own, see {@link KvItemLayout}. */
-    private KvStatus checkItems(final int length) {
-        final KvStatus status = check(length, keyLength == 0 && argument == 0);
+    private KvStatus checkItems(final int length, final boolean hasMeaning) {
+        final KvStatus status = check(length, keyLength == 0 && hasMeaning);
         if (status != KvStatus.OK) {
             return status;
         }

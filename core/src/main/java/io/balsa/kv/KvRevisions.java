@@ -26,13 +26,19 @@ final class KvRevisions {
 
     void read(final ResponseWriter response) {
         item.wrap(request.buffer(), request.valueOffset());
-        final KvStatus status = reads.check(item);
+        final long changeCount = request.argument();
+        final KvStatus status =
+                changeCount > 0 && item.number() < store.firstRecorded() ? KvStatus.COMPACTED : reads.check(item);
         if (status != KvStatus.OK) {
             reads.answer(response, status);
             return;
         }
         results.begin(response, 1);
-        reads.run(item, results);
+        if (changeCount > 0) {
+            reads.runInside(item, changeCount, results);
+        } else {
+            reads.run(item, results);
+        }
         results.finish(response, true, 1, store.revision());
     }
 

@@ -39,6 +39,7 @@ public final class KvStateMachine implements TimedStateMachine {
     private @Nullable Timers timers;
     private KvParts parts;
     private volatile LongConsumer revisionListener = revision -> {};
+    private volatile long watchLagBytes;
     private volatile long publishedRevision = RevisionStore.FIRST_REVISION;
     private volatile long publishedCompactedRevision = RevisionStore.NEVER_COMPACTED;
 
@@ -101,6 +102,7 @@ public final class KvStateMachine implements TimedStateMachine {
             return;
         }
         if (command.version() >= KvRequestLayout.REVISIONS_SINCE) {
+            parts.store.delayRelease(watchLagBytes);
             parts.store.begin(command.timeMs());
             try {
                 parts.operations.execute(command, response);
@@ -150,7 +152,7 @@ public final class KvStateMachine implements TimedStateMachine {
     private boolean hasRoom(final long commandBytes) {
         // Release the memory of compacted changes now. If the store is full, there may be no later command that does
         // this.
-        parts.store.release();
+        parts.store.release(room.isFull());
         return room.isFor(parts.store.current(), commandBytes);
     }
 
@@ -158,7 +160,7 @@ public final class KvStateMachine implements TimedStateMachine {
         if (parts.store.limits().bytes() <= HistoryLimits.RECENT.bytes()) {
             return true;
         }
-        parts.store.release();
+        parts.store.release(room.isFull());
         return room.isForHistoryOfDeletes(parts.store.current(), parts.store.historyBytes(), commandBytes);
     }
 
@@ -224,6 +226,14 @@ public final class KvStateMachine implements TimedStateMachine {
      */
     public void listen(final LongConsumer listener) {
         revisionListener = listener;
+    }
+
+    /**
+     * Lets the watches of this node continue after a compaction, if they are fewer than this many bytes of changes behind. The store keeps
+     * these changes in memory, unless it is full. The default is 0. Any thread may call this.
+     */
+    public void allowWatchLag(final long bytes) {
+        watchLagBytes = bytes;
     }
 
     @Override

@@ -65,6 +65,11 @@ public final class KvTxn implements KvOperation {
         return bytes;
     }
 
+    /** Returns the operations of one branch. */
+    List<KvOperation> branch(final boolean isThen) {
+        return isThen ? operations : otherwise;
+    }
+
     @Override
     public int length() {
         return KvItemLayout.HEADER_LENGTH + blockLength();

@@ -24,6 +24,9 @@ public final class KvWatch implements AutoCloseable {
     /** Whether the watcher has refused changes and not asked for them again. Owned by the hub. */
     boolean isPaused;
 
+    /** Whether the first revision was not compacted at the start. Only then may the watch get compacted changes. Owned by the hub. */
+    boolean hasStarted;
+
     KvWatch(
             final KvWatchHub hub,
             final KvRange range,

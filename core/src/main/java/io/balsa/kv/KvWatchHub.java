@@ -71,8 +71,22 @@ public final class KvWatchHub implements AutoCloseable {
      */
     public KvWatch watch(
             final KvRange range, final long fromRevision, final boolean withPrevious, final KvWatcher watcher) {
-        check(range);
+        return add(new KvWatch(this, range, fromRevision, withPrevious, watcher));
+    }
+
+    /**
+     * Starts a watch like {@link #watch}, at a revision that the caller knows is not compacted yet. A compaction directly afterwards does
+     * not end it, see {@link KvStateMachine#allowWatchLag}.
+     */
+    public KvWatch watchUncompacted(
+            final KvRange range, final long fromRevision, final boolean withPrevious, final KvWatcher watcher) {
         final KvWatch watch = new KvWatch(this, range, fromRevision, withPrevious, watcher);
+        watch.hasStarted = true;
+        return add(watch);
+    }
+
+    private KvWatch add(final KvWatch watch) {
+        check(watch.range());
         submit(() -> behind.add(watch));
         return watch;
     }
@@ -150,7 +164,7 @@ public final class KvWatchHub implements AutoCloseable {
         }
         final KvChanges part;
         try {
-            part = reader.read(current.hull(), nextRevision, current.isPreviousWanted());
+            part = reader.read(current.hull(), nextRevision, current.isPreviousWanted(), true);
         } catch (final KvException e) {
             // The user may not read the keys between the ranges.
             isShared &= e.status() != KvStatus.PERMISSION_DENIED;
@@ -189,8 +203,8 @@ public final class KvWatchHub implements AutoCloseable {
         final Map<List<Object>, List<KvWatch>> positions = new LinkedHashMap<>();
         for (final KvWatch watch : behind) {
             if (!watch.isPaused && !watch.isClosed()) {
-                final List<Object> position =
-                        List.of(KvWatchIndex.name(watch.range()), watch.nextRevision(), watch.withPrevious());
+                final List<Object> position = List.of(
+                        KvWatchIndex.name(watch.range()), watch.nextRevision(), watch.withPrevious(), watch.hasStarted);
                 positions.computeIfAbsent(position, added -> new ArrayList<>()).add(watch);
             }
         }
@@ -212,7 +226,7 @@ public final class KvWatchHub implements AutoCloseable {
         final KvWatch first = watches.get(0);
         final KvChanges part;
         try {
-            part = reader.read(first.range(), first.nextRevision(), first.withPrevious());
+            part = reader.read(first.range(), first.nextRevision(), first.withPrevious(), first.hasStarted);
         } catch (final KvException e) {
             if (e.status() != KvStatus.COMPACTED) {
                 throw e;
@@ -232,6 +246,7 @@ public final class KvWatchHub implements AutoCloseable {
     }
 
     private boolean advance(final KvWatch watch, final KvChanges part) {
+        watch.hasStarted = true;
         if (!part.changes().isEmpty() && !offer(watch, part.changes(), part.nextRevision())) {
             watch.isPaused = true;
             return false;

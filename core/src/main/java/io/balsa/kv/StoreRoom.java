@@ -69,6 +69,11 @@ final class StoreRoom {
         return historyBytes <= reservedBytes / 4 || MOST_GROWTH * commandBytes <= room(store, reservedBytes / 2);
     }
 
+    /** Returns whether the store has rejected a command, and has not got much memory back since. */
+    boolean isFull() {
+        return isFull;
+    }
+
     private long room(final BPlusTree store, final long untouchedBytes) {
         return freeBytes.getAsLong() + store.freeBytes() - untouchedBytes;
     }

@@ -19,6 +19,7 @@
  *     KvTxn          a transaction, of KvCompare, KvPut, KvDelete and KvRead
  *     KvTxnResult    its results: KvRecords of KvRecord
  *     KvPagedRead    a read that needs several responses
+ *     KvPagedTxn     the records of a transaction that did not fit into its response
  *     KvItemLayout, KvResultLayout   their bytes
  *     KvWatchHub     passes changes to many KvWatcher instances
  *     KvUsers        changes users and roles; KvLogin proves who a client is

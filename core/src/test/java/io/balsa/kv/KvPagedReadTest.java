@@ -1,10 +1,14 @@
 package io.balsa.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.store.HistoryLimits;
+import io.balsa.testing.Seeds;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,6 +60,96 @@ class KvPagedReadTest {
                 .singleElement()
                 .isEqualTo(part.records().get(0))
                 .matches(found -> found.value().length < found.valueLength());
+    }
+
+    /** A store with large responses needs no further parts, so its results are the expected ones. */
+    @Test
+    void shouldReturnTheRecordsFromInsideATransaction() {
+        Seeds.forEach(KvPagedReadTest.class, 3, seed -> {
+            final Random random = new Random(seed);
+            try (KvClient whole = clientWithHistory(1 << 20);
+                    KvClient parts = clientWithHistory(RESPONSE_BYTES)) {
+                int cutCount = 0;
+                for (int i = 0; i < 150; i++) {
+                    final KvTxn transaction = transaction(random, 2);
+                    final KvTxnResult expected = whole.transact(transaction);
+                    final KvTxnResult first = parts.transact(transaction);
+                    if (random.nextInt(10) == 0) {
+                        final KvTxn later = transaction(random, 0);
+                        whole.transact(later);
+                        parts.transact(later);
+                    }
+                    cutCount += text(first).equals(text(expected)) ? 0 : 1;
+                    assertThat(text(parts.complete(transaction, first))).isEqualTo(text(expected));
+                }
+                assertThat(cutCount).isGreaterThan(30);
+            }
+        });
+    }
+
+    @Test
+    void shouldRejectAReadInsideATransactionWhenThereIsNoHistory() {
+        client.limitHistory(HistoryLimits.NOTHING);
+        final KvTxn transaction =
+                KvTxn.create().then(KvPut.of(KEY, LARGE), KvRead.of(KvRange.all()), KvDelete.of(KvRange.all()));
+        final KvTxnResult first = client.transact(transaction);
+
+        assertThatThrownBy(() -> client.complete(transaction, first)).hasMessageContaining("was compacted");
+    }
+
+    /** A client can send a query as a command. An older build must store the same response. */
+    @Test
+    void shouldAnswerLikeOlderBuildsWhenAReadInsideATransactionIsInTheLog() {
+        final byte[] command = KvRead.of(KvRange.all()).revision(1).toQuery(1);
+        assertThat(kv.apply(new UnsafeBuffer(command), 0, command.length)).startsWith("MALFORMED");
+    }
+
+    private static KvClient clientWithHistory(final int responseBytes) {
+        final KvHarness store = new KvHarness(responseBytes);
+        store.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+        final KvClient opened = KvHistoryTest.clientOf(store);
+        opened.limitHistory(HistoryLimits.EVERYTHING);
+        return opened;
+    }
+
+    private static KvTxn transaction(final Random random, final int depth) {
+        final KvTxn transaction = KvTxn.create().when(KvCompare.isMissing(key(random)));
+        for (int i = random.nextInt(5); i >= 0; i--) {
+            transaction.then(operation(random, depth)).orElse(operation(random, depth));
+        }
+        return transaction;
+    }
+
+    private static KvOperation operation(final Random random, final int depth) {
+        final byte[] value = new byte[random.nextInt(8) == 0 ? 7_000 : 1_500];
+        random.nextBytes(value);
+        final KvRange range = random.nextBoolean() ? KvRange.key(key(random)) : KvRange.from(key(random));
+        final KvSort sort = KvSort.values()[random.nextInt(KvSort.values().length)];
+        return switch (random.nextInt(depth > 0 ? 10 : 9)) {
+            case 0, 1, 2, 3 -> KvPut.of(key(random), value).withPrevious();
+            case 4 -> KvDelete.of(range).withPrevious();
+            case 5, 6 -> KvRead.of(range);
+            case 7, 8 -> KvRead.of(range).sortedBy(sort, random.nextBoolean()).limit(random.nextInt(6));
+            default -> transaction(random, depth - 1);
+        };
+    }
+
+    private static byte[] key(final Random random) {
+        return new byte[] {(byte) ('a' + random.nextInt(12))};
+    }
+
+    private static String text(final KvResult result) {
+        if (result instanceof KvTxnResult nested) {
+            return nested.revision() + " " + nested.isThen()
+                    + nested.results().stream().map(KvPagedReadTest::text).toList();
+        }
+        final KvRecords found = (KvRecords) result;
+        return List.of(found.revision(), found.count(), found.hasMore(), found.isCut())
+                + " "
+                + found.records().stream()
+                        .map(each -> List.of(
+                                each.keyText(), each.modRevision(), each.changeCount(), Arrays.hashCode(each.value())))
+                        .toList();
     }
 
     /** A local read may begin at one node and continue at another that is behind. */

@@ -31,7 +31,7 @@ public final class ChangeCursor {
     /**
      * Moves to the first change with at least a given revision.
      *
-     * @param revision the revision, at least {@link RevisionStore#firstRecorded}
+     * @param revision the revision, at least {@link RevisionStore#firstUnreleased}
      * @return false if there is none
      */
     public boolean seek(final long revision) {

@@ -50,6 +50,8 @@ final class ChangeLog {
     private long firstKept = 1;
     private long end = 1;
     private long keptBytes;
+    /** Length of the changes that are forgotten but not released. */
+    private long forgottenBytes;
 
     ChangeLog(final PageArena arena) {
         this.arena = arena;
@@ -156,12 +158,18 @@ final class ChangeLog {
     /** Forgets the oldest page that is kept. */
     void forgetPage() {
         keptBytes -= firstKept().bytes;
+        forgottenBytes += firstKept().bytes;
         firstKept++;
     }
 
     /** Returns the oldest forgotten page that is not released yet. There must be one, see {@link #hasForgotten}. */
     ChangePage forgotten() {
         return page(oldest);
+    }
+
+    /** Returns the length of all changes after the page {@link #forgotten}, with their large values, in bytes. */
+    long bytesAfterForgotten() {
+        return keptBytes + forgottenBytes - forgotten().bytes;
     }
 
     boolean hasForgotten() {
@@ -175,6 +183,7 @@ final class ChangeLog {
 
     /** Releases the oldest page, which must be forgotten. */
     void release() {
+        forgottenBytes -= forgotten().bytes;
         arena.free(page(oldest).id);
         oldest++;
     }
@@ -184,9 +193,9 @@ final class ChangeLog {
         return firstKept < end ? firstKept << OFFSET_BITS : END;
     }
 
-    /** Returns the place of the first kept change with at least this revision, or {@link #END}. */
+    /** Returns the place of the first change with at least this revision that is not released, or {@link #END}. */
     long find(final long revision) {
-        long low = firstKept;
+        long low = oldest;
         long high = end;
         while (low < high) {
             final long middle = (low + high) >>> 1;
@@ -220,7 +229,7 @@ final class ChangeLog {
      * Returns the first change of a key at or after a bound.
      *
      * @param last place of the key's last change, at or after the bound
-     * @param bound a place, at least {@link #first}
+     * @param bound a place that is not released
      */
     long firstSince(final long bound, final long last) {
         long place = last;

@@ -8,6 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Decides which changes of a store are kept.
  *
  * <p>Discarding changes only moves the start of the history. Their memory is released later: each transaction releases a few pages.
+ * Until then, a watch that has already started can still read them. Each replica releases its memory at its own pace.
  *
  * <p>Threading: the store's thread.
  */
@@ -21,6 +22,8 @@ final class KeptHistory {
     private HistoryLimits limits = HistoryLimits.NOTHING;
     private long compactedRevision = RevisionStore.NEVER_COMPACTED;
     private long firstRecorded = RevisionStore.FIRST_REVISION;
+    private long firstUnreleased = RevisionStore.FIRST_REVISION;
+    private long graceBytes;
 
     /** @param deleted the deleted keys, with the places of their last changes */
     KeptHistory(final StorePages memory, final ChangeLog changes, final BPlusTree deleted) {
@@ -43,9 +46,20 @@ final class KeptHistory {
         return firstRecorded;
     }
 
+    /** Returns the oldest revision from which all changes are in memory, even if they are forgotten. */
+    long firstUnreleased() {
+        return firstUnreleased;
+    }
+
+    /** Delays the release of a forgotten change until this many bytes of later changes follow it. */
+    void delayRelease(final long bytes) {
+        graceBytes = bytes;
+    }
+
     void restore(final long newCompactedRevision, final long newFirstRecorded, final HistoryLimits newLimits) {
         compactedRevision = newCompactedRevision;
         firstRecorded = newFirstRecorded;
+        firstUnreleased = newFirstRecorded;
         limits = newLimits;
     }
 
@@ -73,6 +87,7 @@ final class KeptHistory {
         if (!limits.keepSomething()) {
             compactedRevision = Math.max(compactedRevision, revision);
             firstRecorded = revision + 1;
+            firstUnreleased = firstRecorded;
             while (changes.keptPages() > 0) {
                 changes.forgetPage();
             }
@@ -91,10 +106,22 @@ final class KeptHistory {
                         || nowMs - page.lastTimeMs > limits.ageMs());
     }
 
+    /** Releases the memory of a few forgotten pages, however recent they are. */
+    void releaseRecent() {
+        release(0, 0);
+    }
+
     /** Releases the memory of some forgotten pages: as many as were added, and a few more. */
     void release(final long addedPages) {
+        release(addedPages, limits.keepSomething() ? graceBytes : 0);
+    }
+
+    private void release(final long addedPages, final long leastBytesAfter) {
         final long mostPages = addedPages + PAGES_PER_STEP;
-        for (long count = 0; count < mostPages && changes.hasForgotten(); count++) {
+        for (long count = 0;
+                count < mostPages && changes.hasForgotten() && changes.bytesAfterForgotten() >= leastBytesAfter;
+                count++) {
+            firstUnreleased = Math.max(firstUnreleased, changes.forgotten().lastRevision + 1);
             if (changes.forgotten().needsVisit) {
                 visitForgotten();
             }

@@ -68,6 +68,16 @@ public final class RevisionStore implements AutoCloseable {
         return history.firstRecorded();
     }
 
+    /** Returns the oldest revision from which a {@link ChangeCursor} still finds all changes. It differs between replicas. */
+    public long firstUnreleased() {
+        return history.firstUnreleased();
+    }
+
+    /** Keeps a forgotten change in memory until this many bytes of later changes follow it. The default is 0. */
+    public void delayRelease(final long bytes) {
+        history.delayRelease(bytes);
+    }
+
     /** Returns a map for the store's own data, such as users. */
     public BPlusTree system() {
         return system;
@@ -95,6 +105,20 @@ public final class RevisionStore implements AutoCloseable {
      */
     public void show(final RecordCursor cursor, final long atRevision) {
         cursor.showBefore(atRevision >= revision() ? ChangeLog.END : changes.find(atRevision + 1));
+    }
+
+    /**
+     * Makes a cursor show the records as they were inside a transaction. The cursor must then seek.
+     *
+     * @param atRevision revision of the transaction, from {@link #firstRecorded} to {@link #revision}
+     * @param changeCount number of its changes that the cursor shows
+     */
+    public void showInside(final RecordCursor cursor, final long atRevision, final long changeCount) {
+        long place = changes.find(atRevision);
+        for (long i = 0; i < changeCount && place != ChangeLog.END && changes.revision(place) == atRevision; i++) {
+            place = changes.next(place);
+        }
+        cursor.showBefore(place);
     }
 
     /** Starts a transaction at a time in milliseconds since 1970, UTC. */
@@ -240,9 +264,17 @@ public final class RevisionStore implements AutoCloseable {
         history.limit(newLimits, revision, timeMs);
     }
 
-    /** Releases the memory of some forgotten changes, if there are any. The contents do not change. */
-    public void release() {
-        history.release(0);
+    /**
+     * Releases the memory of some forgotten changes, if there are any. The contents do not change.
+     *
+     * @param isUrgent whether to ignore {@link #delayRelease}
+     */
+    public void release(final boolean isUrgent) {
+        if (isUrgent) {
+            history.releaseRecent();
+        } else {
+            history.release(0);
+        }
     }
 
     /** Returns whether the store contains only what the first releases know: keys, values and versions. */

@@ -32,7 +32,7 @@ final class CommandLines {
      * Exit code if the command succeeded, but its output was lost. With 1, a script would conclude that a write did not happen, or that a
      * log is damaged.
      */
-    private static final int OUTPUT_LOST = 3;
+    static final int OUTPUT_LOST = 3;
 
     private static final int USAGE_WIDTH = 100;
     /** Option of the commands that also work on nodes of other machines. */

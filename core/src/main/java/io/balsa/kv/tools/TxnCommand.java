@@ -1,6 +1,8 @@
 package io.balsa.kv.tools;
 
+import io.balsa.client.ClientException;
 import io.balsa.kv.KvClient;
+import io.balsa.kv.KvException;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvResult;
 import io.balsa.kv.KvTxn;
@@ -11,7 +13,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code scripts/cluster txn}: executes several operations together, depending on conditions. */
 @Command(
@@ -36,6 +40,9 @@ final class TxnCommand implements Callable<Integer> {
 
     private final PrintStream out;
 
+    @Spec
+    private CommandSpec spec;
+
     @Parameters(arity = "1..*", paramLabel = "WORD", description = "Conditions and operations.")
     private List<String> words = List.of();
 
@@ -49,9 +56,25 @@ final class TxnCommand implements Callable<Integer> {
         final KvTxn transaction = TxnWords.parse(words);
         try (KvClient client = store.connect()) {
             final KvTxnResult result = client.transact(transaction);
-            print(result);
+            final boolean isPrinted = tryPrint(client, transaction, result);
             out.println((result.isThen() ? "OK" : "a condition does not hold:") + " revision=" + result.revision());
-            return result.isThen() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+            if (!result.isThen()) {
+                return CommandLine.ExitCode.SOFTWARE;
+            }
+            return isPrinted ? CommandLine.ExitCode.OK : CommandLines.OUTPUT_LOST;
+        }
+    }
+
+    /** Prints the records. Returns false if they did not fit into the response, and the rest cannot be read. */
+    private boolean tryPrint(final KvClient client, final KvTxn transaction, final KvTxnResult result) {
+        try {
+            print(client.complete(transaction, result));
+            return true;
+        } catch (final KvException | ClientException e) {
+            spec.commandLine()
+                    .getErr()
+                    .println("the transaction was executed, but its values cannot be read: " + e.getMessage());
+            return false;
         }
     }
 

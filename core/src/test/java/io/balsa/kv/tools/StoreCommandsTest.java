@@ -274,6 +274,24 @@ class StoreCommandsTest {
         }
     }
 
+    @Test
+    void shouldPrintTheWholeValueThatATransactionHasRead() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
+            addresses = nodes.clientAddresses();
+            final String half = "v".repeat(40_000);
+            Spin.until(() -> run("put", "a", half).startsWith("0 OK"));
+            run("append", "a", half);
+            assertThat(run("txn", "put", "b", "1", "get", "a", "put", "c", "1"))
+                    .startsWith("3 ")
+                    .contains("the transaction was executed, but its values cannot be read")
+                    .doesNotContain("vvv");
+
+            run("history", "--keep", "1M");
+            assertThat(run("txn", "put", "b", "1", "get", "a", "delete", "a"))
+                    .startsWith("0 a\t" + half + half + "\nOK");
+        }
+    }
+
     /** Exit code 1 would say that the key was not as expected, or that it does not exist. */
     @Test
     void shouldExitWithItsOwnCodeWhenOnlyTheOutputIsLost() {

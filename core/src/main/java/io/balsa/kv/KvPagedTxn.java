@@ -1,0 +1,99 @@
+package io.balsa.kv;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * Completes the result of a transaction whose records did not fit into one response.
+ *
+ * <p>An operation sees the changes of the operations before it, but not those of later ones. So the rest of its records is read from the
+ * history, at the same position inside the revision. Each put is one change, and each deleted key is one change.
+ *
+ * <p>The caller runs all {@link #reads} to their end, and then calls {@link #result}.
+ *
+ * <p>Threading: one thread at a time.
+ */
+public final class KvPagedTxn {
+    private final KvTxnResult first;
+    private final List<KvPagedRead> reads = new ArrayList<>();
+
+    /** An executed put, delete or read. */
+    private record Step(KvOperation operation, KvRecords result) {
+        long changeCount() {
+            if (operation instanceof KvRead) {
+                return 0;
+            }
+            return operation instanceof KvPut ? 1 : result.count();
+        }
+
+        /** Returns the read that finds the records of the result. */
+        KvRead read() {
+            if (operation instanceof KvRead read) {
+                return read;
+            }
+            return KvRead.of(operation instanceof KvPut put ? put.range() : ((KvDelete) operation).range());
+        }
+    }
+
+    /** @param first the result that the store has returned for the transaction */
+    public KvPagedTxn(final KvTxn transaction, final KvTxnResult first) {
+        this.first = first;
+        final List<Step> steps = new ArrayList<>();
+        addSteps(transaction, first, steps);
+        final long all = steps.stream().mapToLong(Step::changeCount).sum();
+        long before = 0;
+        for (final Step step : steps) {
+            reads.add(continued(step, before, all));
+            before += step.changeCount();
+        }
+    }
+
+    /** Returns a read for each executed put, delete and read. If a result is complete already, its read has no query. */
+    public List<KvPagedRead> reads() {
+        return List.copyOf(reads);
+    }
+
+    /** Returns the complete result. */
+    public KvTxnResult result() {
+        return completed(first, reads.iterator());
+    }
+
+    private static void addSteps(final KvTxn transaction, final KvTxnResult result, final List<Step> steps) {
+        final List<KvOperation> operations = transaction.branch(result.isThen());
+        for (int i = 0; i < operations.size(); i++) {
+            if (operations.get(i) instanceof KvTxn nested) {
+                addSteps(nested, (KvTxnResult) result.results().get(i), steps);
+            } else {
+                steps.add(new Step(operations.get(i), result.records(i)));
+            }
+        }
+    }
+
+    /**
+     * @param before number of changes before the step
+     * @param all number of changes of the whole transaction
+     */
+    private KvPagedRead continued(final Step step, final long before, final long all) {
+        final KvRead read = step.read();
+        if (read.revision() > 0) {
+            return new KvPagedRead(read, step.result, read.revision());
+        } else if (before == all) {
+            return new KvPagedRead(read, step.result, first.revision());
+        } else if (before == 0) {
+            return new KvPagedRead(read, step.result, first.revision() - 1);
+        }
+        return new KvPagedRead(read, step.result, first.revision(), before);
+    }
+
+    private static KvTxnResult completed(final KvTxnResult result, final Iterator<KvPagedRead> rest) {
+        final List<KvResult> results = new ArrayList<>();
+        for (final KvResult each : result.results()) {
+            results.add(
+                    each instanceof KvTxnResult nested
+                            ? completed(nested, rest)
+                            : rest.next().result());
+        }
+        return new KvTxnResult(result.revision(), result.isThen(), results);
+    }
+}
