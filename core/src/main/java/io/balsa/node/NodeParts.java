@@ -65,6 +65,7 @@ final class NodeParts implements AutoCloseable {
     private final LogOrigin origin;
     private final PeerOrigins peerOrigins;
     private final Raft raft;
+    private final TermStamps stamps;
     private final AddressFile addressFile;
     private final AddressExchange addresses;
     private final AdminRequests adminRequests;
@@ -110,6 +111,7 @@ final class NodeParts implements AutoCloseable {
             origin = recovery.openOrigin(hasOrigins() ? environment::nextRandom : () -> 0);
             origin.onCommit(raft.commitIndex());
             peerOrigins = new PeerOrigins(config.nodeId(), raft.status(), origin);
+            stamps = new TermStamps(raft, recovery.log());
             zones = new Zones(config, raft);
             addressFile = new AddressFile(config, environment.disk(), environment.clock(), recovery.identity());
             addresses = new AddressExchange(config, raft.status(), addressFile, status::onMembers);
@@ -329,7 +331,7 @@ final class NodeParts implements AutoCloseable {
         final LogStore log = recovery.log();
         final PeerDispatcher dispatcher = new PeerDispatcher(
                 raft, peerOrigins, log, snapshots.messages(), reports, states, addresses, GROUP_ID, networkCounters);
-        dispatcher.compareStamps(new TermStamps(raft, log));
+        dispatcher.compareStamps(stamps);
         if (isWitness()) {
             dispatcher.storeNoPayloads();
         }
@@ -358,7 +360,7 @@ final class NodeParts implements AutoCloseable {
     }
 
     private RaftDriver driver(final WaitingReads reads, final EgressRing egress) {
-        final RaftStorage storage = new RaftStorage(recovery, origin, new TermStamps(raft, recovery.log()), syncAgent);
+        final RaftStorage storage = new RaftStorage(recovery, origin, stamps, syncAgent);
         final RoleChange roleChange = new RoleChange(reads, stageTimes, apply, egress, adminRequests, counters);
         final OutputRouter router = new OutputRouter(
                 transport,
