@@ -4,6 +4,7 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.TermStart;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftStatus;
+import io.balsa.disk.StorageException;
 import io.balsa.log.LogRange;
 import io.balsa.log.LogStore;
 import java.lang.System.Logger;
@@ -22,18 +23,22 @@ import org.agrona.MutableDirectBuffer;
  * store the first entry of its leader's term before the leader can count it for a commit. It compares both stamps with its own log then.
  * The first stamp reveals the second leader itself, and the previous stamp reveals it after a change of leader.
  *
- * <p>A stamp is not compared if an older release started the term, or if a log no longer has the entry.
+ * <p>A stamp is not compared if an older release started the term, or if a log no longer has the entry. A damaged entry counts as
+ * missing if it is committed, because the node may never need it again. If it is not committed, the node stops. Otherwise it could
+ * acknowledge entries of one leader to the other.
  *
  * <p>Threading: the consensus duty cycle. Reads the log only at the start of a term.
  */
 public final class TermStamps {
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
+    private static final int UNKNOWN = -1;
 
     private final Raft raft;
     private final RaftStatus status;
     private final LogStore log;
     private final char ownStamp;
     private final LogRange range = new LogRange();
+    private long reportedDamageIndex;
 
     /** Creates the stamps of a process. The seed of its core must be random, and must be another one after each restart. */
     public TermStamps(final Raft raft, final LogStore log) {
@@ -53,7 +58,8 @@ public final class TermStamps {
             return 0;
         }
         final long previousStart = status.termStartIndex(index - 1, status.termAt(index - 1));
-        TermStart.encodeStamps(ownStamp, previousStart == 0 ? TermStart.NO_STAMP : stampAt(previousStart), payload, 0);
+        final int previous = stampAt(previousStart);
+        TermStart.encodeStamps(ownStamp, previous == UNKNOWN ? TermStart.NO_STAMP : (char) previous, payload, 0);
         return TermStart.STAMPS_LENGTH;
     }
 
@@ -87,11 +93,35 @@ public final class TermStamps {
     /** Returns where a term starts if the log has it at this index with another stamp, otherwise 0. */
     private long startIfOther(final long index, final long term, final char stamp) {
         final long start = stamp == TermStart.NO_STAMP ? 0 : status.termStartIndex(index, term);
-        return start != 0 && stampAt(start) != stamp ? start : 0;
+        final int held = stampAt(start);
+        return held != UNKNOWN && held != stamp ? start : 0;
     }
 
-    private char stampAt(final long index) {
-        log.map(index, 1, 1, range);
-        return TermStart.stampOf(range.buffer(), range.offset());
+    /** Returns the stamp of an entry, or {@link #UNKNOWN} if the index is 0 or a committed entry is damaged. */
+    private int stampAt(final long index) {
+        if (index == 0) {
+            return UNKNOWN;
+        }
+        try {
+            log.map(index, 1, 1, range);
+            return TermStart.stampOf(range.buffer(), range.offset());
+        } catch (final StorageException e) {
+            if (!e.isDamage() || index > status.commitIndex()) {
+                throw e;
+            }
+            reportDamage(index, e);
+            return UNKNOWN;
+        }
+    }
+
+    private void reportDamage(final long index, final StorageException damage) {
+        if (index != reportedDamageIndex) {
+            reportedDamageIndex = index;
+            LOGGER.log(
+                    Level.WARNING,
+                    damage.finding() + "; node " + status.config().nodeId()
+                            + " continues until it needs this entry or restarts: see Damage and lost disks in"
+                            + " docs/failures.md");
+        }
     }
 }

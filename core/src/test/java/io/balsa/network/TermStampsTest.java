@@ -11,9 +11,14 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftConfig;
 import io.balsa.consensus.RecoveredState;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.disk.Damage;
+import io.balsa.disk.StorageException;
+import io.balsa.log.LogRange;
 import io.balsa.log.MemoryLogStore;
 import io.balsa.testing.CapturedLog;
+import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,7 +36,7 @@ class TermStampsTest {
 
     private final Raft raft =
             new Raft(RaftConfig.builder(1).build(), RecoveredState.empty(Membership.ofVoters(1, 2, 3, 4, 5)));
-    private final MemoryLogStore log = new MemoryLogStore(16, 4096);
+    private final FaultyLog log = new FaultyLog();
     private final TermStamps stamps = new TermStamps(raft, log);
     private final PeerDispatcher dispatcher =
             new PeerDispatcher(raft, log, new PeerTranscript(), new PeerTranscript(), GROUP, new NetworkCounters());
@@ -126,11 +131,52 @@ class TermStampsTest {
         assertThat(previousStampAt(5)).isEqualTo(TermStart.NO_STAMP);
     }
 
+    @Test
+    void shouldFollowTheNextLeaderWhenTheStartOfThePreviousTermIsDamaged() {
+        final MemoryLogStore successor = withTerm3(logWithTerm2(FIRST, 4), FIRST);
+        raft.onHeartbeat(LEADER, 2, 4, 0);
+        log.failureAtIndex2 = damage();
+
+        send(successor, 3, 5, 1, 5);
+        send(successor, 3, 5, 1, 5);
+
+        assertThat(raft.commitIndex()).isEqualTo(log.lastIndex()).isEqualTo(5);
+        assertThat(events.linesWith("storage is damaged")).hasSize(1);
+    }
+
+    @Test
+    void shouldStartItsTermWhenTheStartOfThePreviousTermIsDamaged() {
+        raft.onHeartbeat(LEADER, 2, 4, 0);
+        log.failureAtIndex2 = damage();
+
+        assertThat(previousStampAt(5)).isEqualTo(TermStart.NO_STAMP);
+        assertThat(events.linesWith("storage is damaged")).hasSize(1);
+    }
+
+    @Test
+    void shouldStopWhenTheDamagedStartOfATermIsNotCommitted() {
+        log.failureAtIndex2 = damage();
+
+        assertThatThrownBy(() -> send(logWithTerm2(SECOND, 3), 2, 2, 2, 1)).isSameAs(log.failureAtIndex2);
+    }
+
+    @Test
+    void shouldStopWhenTheLogHasFailed() {
+        raft.onHeartbeat(LEADER, 2, 4, 0);
+        log.failureAtIndex2 = new StorageException("log read failed");
+
+        assertThatThrownBy(() -> previousStampAt(5)).isSameAs(log.failureAtIndex2);
+    }
+
     /** Nodes with a full disk accept only frames of this length, also those of the first release. */
     @Test
     void shouldNeedNoMoreRoomThanAnEmptyEntry() {
         assertThat(EntryFrame.alignedLength(stamps.write(5, payload))).isEqualTo(EntryFrame.alignedLength(0));
         assertThat(stamps.write(1, payload)).isZero();
+    }
+
+    private static StorageException damage() {
+        return Damage.at(Path.of("segment"), 32, "entry 2", "a wrong checksum");
     }
 
     private char previousStampAt(final long index) {
@@ -168,5 +214,21 @@ class TermStampsTest {
 
     private static long termAt(final MemoryLogStore from, final int index) {
         return index == 0 ? 0 : EntryFrame.term(from.buffer(), from.offsetOf(index));
+    }
+
+    private static final class FaultyLog extends MemoryLogStore {
+        private @Nullable StorageException failureAtIndex2;
+
+        FaultyLog() {
+            super(16, 4096);
+        }
+
+        @Override
+        public int map(final long fromIndex, final int maxEntries, final int maxBytes, final LogRange range) {
+            if (fromIndex == 2 && failureAtIndex2 != null) {
+                throw failureAtIndex2;
+            }
+            return super.map(fromIndex, maxEntries, maxBytes, range);
+        }
     }
 }
