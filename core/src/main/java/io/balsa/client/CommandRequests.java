@@ -41,6 +41,8 @@ final class CommandRequests {
     private int window;
     /** The last command of earlier sessions. The current session gives the next command the sequence 1. */
     private long sessionBase;
+    /** The newest command that the client has given up although it may still be applied. */
+    private long lastAbandoned;
     /** Correlation id of the request for a session. It is negative, because queries use the positive numbers. */
     private long openCorrelationId;
 
@@ -124,7 +126,15 @@ final class CommandRequests {
 
     /** Returns the number of bytes of commands that wait for room in the send buffer. */
     int unsentBytes() {
-        return isConnected() && !isLeaderNew ? requests.unsentBytes() : 0;
+        return isConnected() && !isLeaderNew && requests.sentCount() < mostSent() ? requests.unsentBytes() : 0;
+    }
+
+    /**
+     * Returns how many commands may be sent and unanswered. A command that follows an abandoned one waits until it is the oldest. Only then
+     * can its acknowledged sequence prevent a node from applying the abandoned command after it.
+     */
+    private int mostSent() {
+        return requests.oldest() < lastAbandoned ? requests.leadingCount() : Integer.MAX_VALUE;
     }
 
     /**
@@ -162,7 +172,7 @@ final class CommandRequests {
                 final long ackedSequence = requests.oldest() - 1 - sessionBase;
                 requests.putLong(requests.oldest(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence);
             }
-            requests.pump(leader.sendBuffer());
+            requests.pump(leader.sendBuffer(), mostSent());
         }
     }
 
@@ -315,6 +325,9 @@ final class CommandRequests {
      * command earlier may have applied it.
      */
     private void giveUp(final long sequence, final ResponseStatus hadNoEffect) {
+        if (isInDoubt(sequence)) {
+            lastAbandoned = Math.max(lastAbandoned, sequence);
+        }
         tell(sequence, isInDoubt(sequence) ? ResponseStatus.OUTCOME_UNKNOWN : hadNoEffect, NOTHING, 0, 0);
     }
 

@@ -104,6 +104,15 @@ final class OutstandingRequests {
         return sentCount;
     }
 
+    /** Returns the number of consecutive unanswered requests, from the oldest one on. */
+    int leadingCount() {
+        int count = 0;
+        while (isUnanswered(oldest + count)) {
+            count++;
+        }
+        return count;
+    }
+
     int capacityBytes() {
         return buffer.capacity();
     }
@@ -185,15 +194,10 @@ final class OutstandingRequests {
     }
 
     /**
-     * Copies the requests that are to be sent, oldest first, until the send buffer is full.
+     * Copies the requests that are to be sent, oldest first, until the send buffer is full or {@link #sentCount} has reached a limit.
      *
      * @return number of requests copied
      */
-    int pump(final SendBuffer out) {
-        return pump(out, Integer.MAX_VALUE);
-    }
-
-    /** Like {@link #pump(SendBuffer)}, but stops when {@link #sentCount} has reached a limit. */
     int pump(final SendBuffer out, final int mostSent) {
         int count = 0;
         while (nextToSend < next) {

@@ -96,6 +96,34 @@ class ClientFullDiskTest {
         assertThat(client.leadersFound()).isEqualTo(2);
     }
 
+    /**
+     * A node may still read the abandoned command from an earlier connection. Only the acknowledged sequence of the third command prevents
+     * that it is applied after that one.
+     */
+    @Test
+    void shouldPreventAnAbandonedCommandBetweenTwoUnansweredOnes() {
+        driver.connect();
+        cluster.node(1).forgetful = true;
+        driver.command("first");
+        driver.command(LONG);
+        driver.command("third");
+        driver.runUntil(() -> cluster.node(1).received.size() == 3);
+        final FakeNode leader = cluster.node(2);
+        leader.slow = true;
+        leader.roomBytes = LONG.length() - 1;
+        cluster.kill(1);
+        cluster.elect(2);
+        // The leader rejects the last two commands, and gets the first one again on a new connection.
+        driver.runUntil(() -> leader.received.size() >= 2);
+
+        leader.answerNow();
+        driver.runUntil(() -> replies.commands.size() == 3);
+
+        assertThat(replies.commandStatus(2)).isEqualTo(ResponseStatus.OUTCOME_UNKNOWN);
+        assertThat(cluster.applied).containsExactly("first", "third");
+        assertThat(leader.lastAckedSequence).isEqualTo(2);
+    }
+
     /** The client sends the third command before it reads that the first two were rejected. */
     @Test
     void shouldReportThatACommandWasNotAppliedWhenItFollowsRejectedOnes() {
