@@ -6,8 +6,8 @@ package io.balsa.log;
  * @param segmentBytes size of a segment file, from {@link #MIN_SEGMENT_BYTES} to {@link #MAX_SEGMENT_BYTES}, a multiple of
  *     {@link SegmentLayout#PAGE_LENGTH}. Segments with another size stay readable. While the log is opened, it needs memory for two
  *     segments
- * @param bufferBytes size of the memory for appended entries that are not written yet, at least {@link #MIN_BUFFER_BYTES}. It limits the
- *     payload of an entry. It should hold all entries that are appended during one sync
+ * @param bufferBytes size of the memory for appended entries that are not written yet, at least {@link #MIN_BUFFER_BYTES}. It grows
+ *     for a longer entry. It should hold all entries that are appended during one sync
  * @param maxMappedSegments maximum number of segments that stay open and mapped, not counting segments that readers are using, at least
  *     {@link #MIN_MAPPED_SEGMENTS}. Other segments are opened when they are read. The offset index needs memory for all segments, mapped or
  *     not: 0.02% of their size
