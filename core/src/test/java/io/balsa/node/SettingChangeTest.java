@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * No setting may change the stored data of replicas, or the answer to a repeated command. Each setting is changed on one node and then on
- * all others, with a restart each time.
+ * No setting may change the stored data of replicas, or the answer to a repeated command. Each setting is changed on one node, which
+ * then follows and leads. Then it is changed on all nodes. Each change is a restart.
  */
 class SettingChangeTest {
     /** These limits are so small that the nodes often evict sessions, take snapshots and start new segments. */
@@ -31,6 +31,8 @@ class SettingChangeTest {
             NodeSetting.MAX_RESPONSE_BYTES, 1L << 15,
             NodeSetting.SNAPSHOT_ENTRIES, 30L,
             NodeSetting.LOG_TAIL_ENTRIES, 10L);
+
+    private static final Path ARCHIVE = Path.of("/archive");
 
     /** A node refuses to start after a change of the setting {@code witness}, see {@link WitnessNodeTest}. */
     @ParameterizedTest
@@ -47,6 +49,24 @@ class SettingChangeTest {
     @Test
     void shouldStoreAndAnswerTheSameWithoutWaitingForTheDisk() {
         changeAndCompare(config -> config.syncPolicy(SyncPolicy.NEVER), config -> config.syncPolicy(SyncPolicy.NEVER));
+    }
+
+    @Test
+    void shouldStoreAndAnswerTheSameWithPreferredLeaders() {
+        changeAndCompare(config -> config.preferredLeaders(2), config -> config.preferredLeaders(1, 3));
+    }
+
+    @Test
+    void shouldStoreAndAnswerTheSameWithOtherAddresses() {
+        changeAndCompare(
+                config -> config.advertise("127.0.0.2").bind("127.0.0.2"),
+                config -> config.advertise("127.0.0.3").bind("127.0.0.3"));
+    }
+
+    @Test
+    void shouldStoreAndAnswerTheSameWithAnArchive() {
+        changeAndCompare(config -> config.archiveDirectory(ARCHIVE), config -> config.archiveDirectory(ARCHIVE)
+                .set(NodeSetting.ARCHIVE_BYTES, 1 << 20));
     }
 
     @Test
@@ -78,8 +98,8 @@ class SettingChangeTest {
     }
 
     /**
-     * Identity, addresses, priorities and encryption do not affect the data, threads only divide the work, and the archive only reads. Each
-     * other setting has a test here.
+     * The identity of a node cannot change, and its directory and the list of members only say where things are. Threads and encryption need
+     * real processes: {@code ProcessRunTest} and {@code TlsClusterTest} change them. Each other setting has a test here.
      */
     @Test
     void shouldHaveATestForEachSetting() {
@@ -110,6 +130,9 @@ class SettingChangeTest {
     private static void changeAndCompare(
             final Consumer<NodeConfig.Builder> onOne, final Consumer<NodeConfig.Builder> onAll) {
         try (SteppedCluster cluster = new SteppedCluster(config -> USUAL.forEach(config::set))) {
+            for (int nodeId = 1; nodeId <= SteppedCluster.SIZE; nodeId++) {
+                cluster.disk(nodeId).createDirectory(ARCHIVE);
+            }
             cluster.write();
             cluster.assertAlike();
             final Map<String, String> answers = cluster.repeat();
@@ -117,6 +140,8 @@ class SettingChangeTest {
             cluster.stop(2);
             cluster.start(2, onOne);
             assertThat(cluster.repeat()).isEqualTo(answers);
+            cluster.write();
+            cluster.lead(2);
             cluster.write();
             cluster.assertAlike();
             final Map<String, String> moreAnswers = cluster.repeat();
