@@ -5,6 +5,7 @@ import io.balsa.node.LeadershipListener;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.SteppedNode;
 import io.balsa.statemachine.StateMachine;
+import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimProcess {
     private static final int MOST_CYCLES = 64;
-    /** Fraction of the processes that are shut down normally. */
+    /** Fraction of the normal shutdowns that happen on an interrupted thread. */
     private static final double INTERRUPTED = 0.3;
 
     private static final long STEP_NS = 20_000;
@@ -140,11 +141,24 @@ final class SimProcess {
         if (machine.happens(INTERRUPTED)) {
             Thread.currentThread().interrupt();
         }
+        final SimDisk disk = machine.disk();
+        disk.duringForce(this::requireUninterrupted);
         try {
             running.node().close();
         } finally {
+            disk.duringForce(null);
             Thread.interrupted();
         }
+    }
+
+    /** Java closes a real file if an interrupted thread syncs it. */
+    private void requireUninterrupted(final Path file) {
+        SimViolation.require(
+                !Thread.currentThread().isInterrupted(),
+                Ending.PROPERTY,
+                "node=%d syncs a file on an interrupted thread: file=%s",
+                machine.nodeId(),
+                file);
     }
 
     private void step() {
