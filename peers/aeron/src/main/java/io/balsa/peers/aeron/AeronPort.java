@@ -21,7 +21,7 @@ final class AeronPort implements PeerClient, EgressListener {
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int LEAST_TERM_BYTES = 128 << 10;
-    /** Minimum size of a buffer, in commands. Aeron accepts messages up to an eighth of the buffer. */
+    /** Minimum size of a buffer, in commands. An Aeron message may have at most an eighth of the buffer's size. */
     private static final int TERM_COMMANDS = 16;
 
     private final AeronCluster cluster;
@@ -41,8 +41,8 @@ final class AeronPort implements PeerClient, EgressListener {
     }
 
     /**
-     * Returns the part of a channel that sets the size of its buffers, which is a power of two. With the defaults, many clients would need more
-     * memory than the machine has.
+     * Returns the part of a channel's URI that sets the size of the channel's buffers. The size is a power of two. With the default size, many
+     * clients would need more memory than the machine has.
      */
     private static String terms(final PeerSetup setup, final int commandBytes) {
         final int leastBytes = Math.max(LEAST_TERM_BYTES, TERM_COMMANDS * commandBytes);

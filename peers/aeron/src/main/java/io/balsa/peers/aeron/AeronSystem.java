@@ -19,7 +19,7 @@ public final class AeronSystem implements PeerSystem {
     static final int LOG_PORT = 4;
     static final int CATCHUP_PORT = 5;
 
-    /** Enough for the counters of 1,000 clients. */
+    /** Size of the buffer for counters. It is enough for the counters of 1,000 clients. */
     static final int COUNTER_BYTES = 8 << 20;
 
     private static final long LEAST_PARK_NS = 1_000;
@@ -59,7 +59,7 @@ public final class AeronSystem implements PeerSystem {
         return new AeronPort(setup, driver(setup).aeronDirectoryName(), commandBytes);
     }
 
-    /** Returns the media driver, which all clients of this process share. It runs until the process ends. */
+    /** Returns the media driver, which all clients of this process share. The driver runs until the process ends. */
     private synchronized MediaDriver driver(final PeerSetup setup) {
         MediaDriver running = driver;
         if (running == null) {

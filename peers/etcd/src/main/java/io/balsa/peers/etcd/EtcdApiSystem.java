@@ -15,12 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 
-/** A system that serves etcd's API. All such systems have the same clients. */
+/** A system that serves etcd's API. All systems with this API are measured with the same clients. */
 abstract class EtcdApiSystem implements StoreSystem {
     static final int CLIENT_PORT = 0;
     static final int PEER_PORT = 1;
 
-    /** The maximum that etcd accepts in a transaction. */
+    /** The highest number of keys that etcd accepts in a transaction. */
     private static final int KEYS_PER_TXN = 128;
 
     private static final int OUTSTANDING_TXNS = 8;

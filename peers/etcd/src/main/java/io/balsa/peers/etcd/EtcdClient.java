@@ -78,7 +78,7 @@ final class EtcdClient extends CallbackClient {
 
     @Override
     public boolean offer(final long tag) {
-        // The client keeps the bytes until they are sent.
+        // Use a new array for each command, because the client keeps the bytes until it has sent them.
         final byte[] value = new byte[commandBytes];
         ByteBuffer.wrap(value).putLong(tag);
         final Future<PutResponse> unused = store.put(KEY, ByteSequence.from(value))

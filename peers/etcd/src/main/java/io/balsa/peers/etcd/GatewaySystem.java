@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Balsa's key-value store with its gateway for clients of etcd. The nodes have the flags with which {@code scripts/node} starts them. */
+/**
+ * Balsa's key-value store with its gateway for clients of etcd. The nodes have the same JVM flags as nodes that {@code scripts/node}
+ * starts.
+ */
 public final class GatewaySystem extends EtcdApiSystem {
     private static final int NATIVE_PORT = 2;
 

@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * A minimal client for gRPC over HTTP/2 (RFC 9113). It supports one call at a time, always of the same method, and one stream of watches. A
- * library would need more processor time than the servers, which share the machine with it.
+ * gRPC library would need more processor time than the servers do, and the client shares the machine with the servers.
  *
  * <p>Requests must be shorter than a frame. With one request at a time, the server's flow-control window is never used up.
  *
@@ -53,13 +53,13 @@ final class GrpcConnection implements AutoCloseable {
 
     /** Receives what the server sends. Buffers are borrowed. */
     interface Listener {
-        /** The call has an answer. */
+        /** Called when the answer to the current call arrives. */
         void onAnswer(ByteBuffer message) throws IOException;
 
-        /** The call has ended. A call that has failed had no answer. */
+        /** Called when the current call has ended. If the call failed, no answer was delivered. */
         void onEnd();
 
-        /** The stream of watches has an answer. */
+        /** Called when an answer arrives on the stream of watches. */
         void onWatchAnswer(ByteBuffer message) throws IOException;
     }
 
@@ -74,7 +74,7 @@ final class GrpcConnection implements AutoCloseable {
     private boolean isWatching;
     private int receivedBytes;
 
-    /** @param selector gets a key with this connection as its attachment */
+    /** @param selector the selector with which the connection registers; the key's attachment is this connection */
     GrpcConnection(final InetSocketAddress server, final String path, final Selector selector, final Listener listener)
             throws IOException {
         this.path = path;
@@ -90,7 +90,7 @@ final class GrpcConnection implements AutoCloseable {
         flush();
     }
 
-    /** Sends a request on the stream of watches. Must come before the first {@link #call}. */
+    /** Sends a request on the stream of watches. Call this method only before the first {@link #call}. */
     void watch(final byte[] request) throws IOException {
         if (!isWatching) {
             isWatching = true;
@@ -99,7 +99,7 @@ final class GrpcConnection implements AutoCloseable {
         message(WATCH_STREAM, 0, request);
     }
 
-    /** Starts a call. The previous one must have ended. */
+    /** Starts a call. The previous call must have ended. */
     void call(final byte[] request) throws IOException {
         final boolean isFirst = stream == WATCH_STREAM;
         stream += 2;
@@ -192,7 +192,10 @@ final class GrpcConnection implements AutoCloseable {
         }
     }
 
-    /** Adds bytes to the start of a message, and delivers all complete messages. Returns the start of the next one. */
+    /**
+     * Appends new bytes to an incomplete message, and delivers all complete messages. Returns a buffer with the remaining bytes, which are
+     * the start of the next message.
+     */
     private ByteBuffer collect(final ByteBuffer start, final ByteBuffer payload, final int id) throws IOException {
         final ByteBuffer all = start.remaining() >= payload.remaining()
                 ? start

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
-/** Many clients of etcd's API on one thread. Each has its own connection, and waits for its answer before it sends the next request. */
+/** Many clients of etcd's API on one thread. Each client has its own connection, and waits for its answer before it sends the next request. */
 final class StoreClients implements PeerClient {
     private final int leader;
     private final StoreRequests requests;

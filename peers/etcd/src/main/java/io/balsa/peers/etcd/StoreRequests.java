@@ -26,7 +26,7 @@ final class StoreRequests {
         value = ByteBuffer.allocate(valueBytes);
     }
 
-    /** Returns the key with a number. The keys have the order of their numbers. */
+    /** Returns the key with the given number. The keys sort in the order of their numbers. */
     static ByteString key(final int number) {
         return ByteString.copyFromUtf8("/bench/" + (FIRST_NUMBER + number));
     }

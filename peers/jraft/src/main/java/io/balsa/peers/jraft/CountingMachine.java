@@ -52,7 +52,7 @@ final class CountingMachine extends StateMachineAdapter {
         }
     }
 
-    /** Saves nothing, because no node is started a second time. */
+    /** Saves nothing, because no measurement depends on the count after a restart. */
     @Override
     public void onSnapshotSave(final SnapshotWriter writer, final Closure done) {
         done.run(Status.OK());

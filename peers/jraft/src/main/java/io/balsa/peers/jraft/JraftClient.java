@@ -64,7 +64,7 @@ final class JraftClient extends CallbackClient {
             leader = awaitLeader();
             isLeaderLost = false;
         }
-        // The client keeps the bytes until they are sent.
+        // Use a new array for each command, because the client keeps the bytes until it has sent them.
         final byte[] command = new byte[commandBytes];
         ByteBuffer.wrap(command).putLong(tag);
         final InvokeCallback callback =
@@ -72,7 +72,7 @@ final class JraftClient extends CallbackClient {
         try {
             service.getRpcClient().invokeAsync(leader.getEndpoint(), new Payload(command), callback, ANSWER_TIMEOUT_MS);
         } catch (final RemotingException e) {
-            // The command was not sent, because too many are outstanding or the leader is gone.
+            // The command was not sent, because too many commands are outstanding, or the leader is gone.
             isLeaderLost = true;
             return false;
         } catch (final InterruptedException e) {

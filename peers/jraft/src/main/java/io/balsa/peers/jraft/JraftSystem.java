@@ -36,7 +36,7 @@ public final class JraftSystem implements PeerSystem {
         return "jraft";
     }
 
-    /** Returns the name and the version. The version is part of the jar's name, but not of its manifest. */
+    /** Returns the name and the version. The version is taken from the jar's name, because the manifest does not contain it. */
     @Override
     public String title() {
         final Matcher jar = JAR.matcher(

@@ -32,7 +32,7 @@ final class Payload implements Serializable {
         return bytes;
     }
 
-    /** Sends the bytes without copying them or adding to them. */
+    /** Sends the bytes without copying them or adding other bytes. */
     private static final class PlainBytes implements CustomSerializer {
         @Override
         public <T extends RequestCommand> boolean serializeHeader(final T request, final InvokeContext context) {

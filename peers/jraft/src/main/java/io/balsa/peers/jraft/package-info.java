@@ -1,6 +1,6 @@
 /**
- * The adapter for SOFAJRaft, with its default settings. Commands and answers are sent as plain bytes through its own remoting. This is the
- * cheapest serializer that a user can register.
+ * The adapter for SOFAJRaft, with its default settings. Commands and answers are sent as plain bytes through JRaft's own remoting layer. No
+ * serializer that a user can register is cheaper.
  */
 @NullMarked
 package io.balsa.peers.jraft;
