@@ -46,7 +46,7 @@ final class BaselineRun {
     /**
      * Creates this part from the command's options.
      *
-     * @param save name of the baseline to save; blank or null for none, because Maven passes blanks for missing options
+     * @param save name of the baseline to save; null or blank for none (Maven passes a blank for a missing option)
      * @param baseline name of the baseline to compare with; blank or null for none
      * @param resumes whether to continue the latest comparison of the same two builds
      */
@@ -81,10 +81,10 @@ final class BaselineRun {
     }
 
     /**
-     * Prepares the comparison. If the baseline cannot be used, this fails now and not after minutes of measuring.
+     * Prepares the comparison. If the baseline cannot be used, this method fails at once, before the run has spent minutes on measuring.
      *
      * @param dataPlace an existing directory
-     * @return the task to run after the rest of the run; it returns an exit code
+     * @return the task to execute at the end of the run; the task returns an exit code
      */
     Callable<Integer> prepare(final Path dataPlace) throws IOException, InterruptedException {
         if (save == null && baseline == null) {
@@ -113,12 +113,15 @@ final class BaselineRun {
         return () -> alone(suite, builds, then);
     }
 
-    /** Returns the known noise of a machine, from recordings of identical code and from baselines. */
+    /**
+     * Returns the known noise of a machine: how much results vary when the code is the same. The data comes from recordings of identical
+     * code, and from baselines.
+     */
     static NoiseHistory noise(final Path results, final Environment machine) throws IOException {
         return new NoiseStore(results, machine).history().with(new HistoryFile(results).sessions(machine));
     }
 
-    /** Runs the baseline's build and this one in turns. */
+    /** Runs the baseline's build and the current build in turns. */
     private int inTurns(final Suite suite, final BaselineBuilds builds, final Arm earlier)
             throws IOException, InterruptedException {
         final ComparisonPlan plan = ComparisonPlans.of(settings);
@@ -141,7 +144,7 @@ final class BaselineRun {
                                 .toList()));
     }
 
-    /** Runs this build alone. If there is a baseline, compares the results with the baseline's saved results. */
+    /** Runs the current build alone. If there is a baseline, compares the results with the baseline's saved results. */
     private int alone(final Suite suite, final BaselineBuilds builds, final @Nullable Baseline then)
             throws IOException, InterruptedException {
         final Instant startedAt = Instant.now();
@@ -174,7 +177,7 @@ final class BaselineRun {
         return suite.results().resolve("comparisons");
     }
 
-    /** Saves the forks and their build as a baseline, if a name was given. */
+    /** Saves the results of the forks and their build as a baseline, if the user gave a name with {@code --save}. */
     private int save(final Suite suite, final BaselineBuilds builds, final List<ForkRecord> forks) {
         if (save == null) {
             return 0;

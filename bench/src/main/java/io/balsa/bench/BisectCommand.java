@@ -108,7 +108,7 @@ final class BisectCommand implements Callable<Integer> {
         return Main.EXIT_UNDECIDED;
     }
 
-    /** Compares a commit with the fast one. */
+    /** Compares a commit with the commit at which the search starts. */
     @FunctionalInterface
     private interface Judge {
         List<Verdict> verdicts(String commit, int left) throws IOException, InterruptedException;

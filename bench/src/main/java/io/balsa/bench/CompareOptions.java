@@ -54,7 +54,7 @@ final class CompareOptions {
             description = "Create the directory of this comparison here. Default: results/comparisons.")
     private @Nullable Path output;
 
-    /** Returns the profile's settings, overridden by the options given. */
+    /** Returns the profile's settings, overridden by the options of the command line. */
     BenchSettings settings(final Path home) {
         BenchSettings settings = ofProfile(home);
         if (minutes != null) {
@@ -87,7 +87,7 @@ final class CompareOptions {
         }
     }
 
-    /** Rejects benchmarks that this suite lacks, before time is spent on two builds. */
+    /** Rejects benchmarks that the running suite does not contain, before the command spends time on two builds. */
     void checkBenchmarks(final BenchSettings settings) {
         new WantedBenchmarks(spec.commandLine())
                 .check(ComparisonPlans.of(settings).benchmarks());

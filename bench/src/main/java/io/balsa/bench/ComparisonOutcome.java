@@ -21,7 +21,7 @@ final class ComparisonOutcome {
     /** Adds results to the history. */
     @FunctionalInterface
     interface Memory {
-        /** Returns the file. */
+        /** Adds the results, and returns the history file. */
         Path add() throws IOException;
     }
 
@@ -38,7 +38,10 @@ final class ComparisonOutcome {
         return worse(tell(found.directory()), remembered);
     }
 
-    /** Adds the results to the history, redraws the history page, and returns the exit code. A failure here must not hide a verdict. */
+    /**
+     * Adds the results to the history, redraws the history page, and returns the exit code. An I/O error is printed and not thrown, so that
+     * it does not hide a verdict.
+     */
     static int remember(final Path home, final int told, final Memory history) {
         try {
             System.out.println("history: " + absolute(history.add()));

@@ -72,7 +72,7 @@ final class FlameOptions {
     @FunctionalInterface
     interface Drawing {
         /**
-         * Draws.
+         * Draws the pages.
          *
          * @return the pages
          */
@@ -129,7 +129,7 @@ final class FlameOptions {
         return plans;
     }
 
-    /** Checks {@code --into} first, so that a mistake is not found only after minutes of profiling. */
+    /** Checks {@code --into} before profiling starts, so that the user learns of a mistake at once. */
     void check() {
         if (into != null && !ComparisonDirectory.isComparison(into) && !Files.isRegularFile(into.resolve("run.json"))) {
             throw new ParameterException(

@@ -81,8 +81,8 @@ final class GateCommand implements Callable<Integer> {
     }
 
     /**
-     * Counts the costs of a request. The code for this belongs to the library's tests and is not part of this suite, so it runs as a
-     * separate program.
+     * Counts the costs of a request. The counting code belongs to the library's tests and is not in this suite. So it runs as a separate
+     * program.
      *
      * @return the exit code
      */

@@ -43,7 +43,7 @@ import picocli.CommandLine.Command;
                     + " lines, as Exit value."
         })
 public final class Main {
-    /** A regression or a broken guarantee: a benchmark got slower, or acknowledged commands were lost or applied twice. */
+    /** Exit code for a regression or a broken guarantee: a benchmark got slower, or acknowledged commands were lost or applied twice. */
     static final int EXIT_REGRESSION = 1;
     /** The measurements are inconclusive. */
     static final int EXIT_UNDECIDED = 2;
@@ -66,8 +66,8 @@ public final class Main {
     }
 
     /**
-     * Runs a command and returns its exit code. The code is not 0 if the output could not be written. An {@link Error}, such as no memory
-     * left, is caught here: the JVM would exit with 1, which means a regression.
+     * Runs a command and returns its exit code. The code is not 0 if the output could not be written. This method also catches an
+     * {@link Error}, such as an out-of-memory error. Otherwise the JVM would exit with code 1, which means a regression.
      */
     static int run(final CommandLine command, final String... arguments) {
         try {
@@ -89,13 +89,13 @@ public final class Main {
                 .setExpandAtFiles(false)
                 .setParameterExceptionHandler(Main::onBadArgument)
                 .setExecutionExceptionHandler(Main::onFailure);
-        // Both modules have the same version, and are in one jar.
+        // The modules bench and compare have the same version, and are in one jar.
         final String version = "bench " + io.balsa.compare.Main.version();
         command.getCommandSpec().version(version);
         command.getSubcommands().forEach((name, subcommand) -> {
             subcommand.getCommandSpec().version(version);
             if (name.equals(JmhCommand.NAME)) {
-                subcommand.setUnmatchedOptionsArePositionalParams(true); // Every option after this word belongs to JMH.
+                subcommand.setUnmatchedOptionsArePositionalParams(true); // All later options are for JMH.
             }
         });
         return command;
@@ -132,7 +132,10 @@ public final class Main {
         }
     }
 
-    /** Describes an error. If the message of a file system exception is only the file's name, the exception's type is added. */
+    /**
+     * Describes an error. If the message of a file system exception is only the file's name, the description also contains the exception's
+     * type.
+     */
     static String reason(final Exception error) {
         if (error instanceof AccessDeniedException refusal) {
             return "no permission: file=" + refusal.getFile()
@@ -146,7 +149,7 @@ public final class Main {
     private static int onFailure(
             final Exception error, final CommandLine command, final CommandLine.ParseResult arguments) {
         if (isEnding()) {
-            // Ctrl-C stops the nodes while the run still uses them, so the errors that follow are not reported.
+            // Ctrl-C stops the nodes while the run still uses them. Do not report the errors that this causes.
             command.getErr()
                     .println(command.getCommandSpec().qualifiedName()
                             + ": interrupted; all nodes are stopped and their data is deleted");

@@ -15,7 +15,10 @@ import io.balsa.compare.verdict.Outcome;
 import java.io.IOException;
 import java.util.List;
 
-/** Draws differential flame graphs of the benchmarks that a comparison found worse, after all its forks have finished. */
+/**
+ * Draws differential flame graphs of the benchmarks that became worse in a comparison. The drawing starts after all forks of the comparison
+ * have finished.
+ */
 final class RegressionFlames {
     private static final int FORKS = 3;
     private static final double SECONDS = 2;
@@ -23,10 +26,10 @@ final class RegressionFlames {
     private RegressionFlames() {}
 
     /**
-     * Draws into the comparison's directory and links the graphs from its page. If this fails, it prints a message; the verdicts stay the
-     * same.
+     * Writes the graphs into the comparison's directory, and adds links to the comparison's page. If that fails, the method prints a
+     * message. The verdicts stay the same.
      *
-     * @param plans what was compared
+     * @param plans the benchmarks that were compared
      */
     static void draw(
             final ComparisonDirectory directory,
@@ -54,7 +57,7 @@ final class RegressionFlames {
         }
     }
 
-    /** Returns which events to profile to explain why a benchmark is worse; empty if it is not worse. */
+    /** Returns the events to profile in order to explain why a benchmark became worse. The list is empty if the benchmark is not worse. */
     static List<ProfileEvent> worse(final ComparisonRecord found, final String key) {
         final boolean isSlower = found.verdicts().stream()
                 .anyMatch(verdict -> verdict.outcome() == Outcome.REGRESSED && isOf(verdict.key(), key));
@@ -68,7 +71,8 @@ final class RegressionFlames {
     }
 
     /**
-     * Returns whether a verdict belongs to a benchmark. The key of a verdict on a percentile ends with a space and the percentile's name.
+     * Returns whether a verdict belongs to a benchmark. If the verdict is about a percentile, its key ends with a space and the
+     * percentile's name.
      */
     private static boolean isOf(final String verdictKey, final String key) {
         return verdictKey.equals(key) || verdictKey.startsWith(key + " ");

@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Writes the report of an earlier run, comparison or search again. */
+/** Recreates the report of an earlier run, comparison or search for settings. */
 @Command(
         name = "report",
         description = {
@@ -50,7 +50,10 @@ final class ReportCommand implements Callable<Integer> {
         return RunCommand.tell(RunDirectory.open(run), System.out);
     }
 
-    /** Judges a comparison that was killed. Such a comparison has no verdicts yet, or has outdated verdicts from its last report. */
+    /**
+     * Computes the verdicts of a comparison that was killed. A killed comparison has no verdicts yet, or only outdated verdicts from its
+     * last report.
+     */
     private static void judgeIfKilled(final ComparisonDirectory directory) throws IOException {
         final ComparisonRecord begun = directory.read();
         if (begun.verdicts().isEmpty() || begun.cutShort()) {

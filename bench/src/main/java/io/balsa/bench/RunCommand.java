@@ -160,7 +160,7 @@ final class RunCommand implements Callable<Integer> {
      * Adds a valid run to the history and redraws the history page. The report is written last, because it links to that page.
      *
      * @param outcome outcome of the run, as an exit code
-     * @return the given outcome, or a worse one if the history is damaged; a damaged history must not hide the run's outcome
+     * @return the given outcome; if the history is damaged, the more serious of that outcome and the exit code for an invalid run
      */
     static int conclude(final Path home, final RunDirectory directory, final int outcome, final PrintStream out)
             throws IOException {
@@ -189,8 +189,8 @@ final class RunCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns which cluster to measure. A running cluster is contacted now, so that a wrong address fails at once, and not after minutes of
-     * measuring.
+     * Returns which cluster to measure. If the cluster is already running, this method contacts it now. So a wrong address fails at once,
+     * and not after minutes of measuring.
      */
     private ClusterSource source(final Profile profile) {
         if (cluster.isEmpty()) {

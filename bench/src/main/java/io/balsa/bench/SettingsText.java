@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Prints the effective settings before a run, defaults included: those of the run and those of the nodes. */
+/** Prints the effective settings of the run and of the nodes before a run starts. The list includes the default values. */
 final class SettingsText {
     private static final String INDENT = "    ";
     /** Settings that only comparisons use. */

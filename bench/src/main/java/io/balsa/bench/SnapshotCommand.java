@@ -167,7 +167,7 @@ final class SnapshotCommand implements Callable<Integer> {
         return new Measured(measured, remarks);
     }
 
-    /** Turns automatic snapshots off, so that only the leader writes one, and only on request. */
+    /** Turns automatic snapshots off. Then only the leader writes snapshots, and only when the run requests them. */
     private static NodeProfile withoutOwnSnapshots(final NodeProfile nodes) {
         final Properties properties = new Properties();
         properties.putAll(nodes.nodeProperties());

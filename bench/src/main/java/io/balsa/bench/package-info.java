@@ -22,10 +22,10 @@
  *       report/                   tables and the HTML page
  * </pre>
  *
- * <p>The code that compares builds, judges them and keeps their history does not depend on Balsa. It is a separate module: {@link
- * io.balsa.compare}.
+ * <p>A separate module compares builds, judges them and keeps their history. That module does not depend on Balsa:
+ * {@link io.balsa.compare}.
  *
- * <p>The load uses the public client and its protocol, so it measures what users get.
+ * <p>The load uses the public client and its protocol, so it measures the performance that users see.
  */
 @NullMarked
 package io.balsa.bench;

@@ -17,16 +17,17 @@ public interface BenchCluster extends AutoCloseable {
      */
     void start();
 
-    /** Returns client settings for this cluster; the caller may add to them. */
+    /** Returns client settings for this cluster. The caller may add more settings. */
     ClientConfig.Builder clientConfig();
 
     /** Opens connections that query the nodes of a started cluster. The caller must close the result. */
     ClusterWatch watch();
 
     /**
-     * Returns the stage times that a node has written so far; empty if it records none, or if its disk is on another machine.
+     * Returns the times that a node's commands have spent in each stage so far. The result is empty if the node records no times, or if its
+     * disk is on another machine.
      *
-     * @throws StorageException if its file cannot be read
+     * @throws StorageException if the file with the times cannot be read
      */
     Optional<StageFile> stageTimes(int nodeId);
 

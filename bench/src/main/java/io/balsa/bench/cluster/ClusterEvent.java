@@ -7,7 +7,7 @@ package io.balsa.bench.cluster;
  * @param nodeId the node; for an election, the new leader, or 0 if there is none yet
  * @param fromSeconds time of the earlier query, since the start of the measured part
  * @param untilSeconds time of the later query
- * @param count number of events, at least 1; for an election, the number of new terms, or 0 if the leader returned in the same term
+ * @param count number of events, at least 1; for an election, the number of new terms, or 0 if only the known leader changed
  * @param tookNs total duration in nanoseconds; 0 if not measured
  */
 public record ClusterEvent(Kind kind, int nodeId, double fromSeconds, double untilSeconds, long count, long tookNs) {

@@ -24,7 +24,7 @@ public final class ClusterEvents {
     private int lastLeaderId;
 
     /**
-     * Creates an empty list of events. The first query finds no events; it is the base for the next one.
+     * Creates an empty list of events. The first query finds no events, because there are no earlier counters to compare with.
      *
      * @param startNs start of the measured part, on the monotonic clock
      * @param oneProcess whether all nodes share one process; its garbage collections are then counted once

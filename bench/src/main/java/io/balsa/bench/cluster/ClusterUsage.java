@@ -19,7 +19,7 @@ public record ClusterUsage(int leaderId, long cpuNs, Map<Integer, Long> allocate
     /**
      * Adds up the reports of all nodes.
      *
-     * @param oneProcess whether all nodes share one process; its values are then counted once
+     * @param oneProcess whether all nodes share one process; its processor time and garbage collections are then counted once
      * @throws ClusterException if no node is the leader
      */
     public static ClusterUsage of(final List<StatusReport> reports, final boolean oneProcess) {
@@ -48,7 +48,10 @@ public record ClusterUsage(int leaderId, long cpuNs, Map<Integer, Long> allocate
         return allocatedBytes.getOrDefault(leaderId, 0L);
     }
 
-    /** Returns the resources used since an earlier reading. The difference is taken for each node, because the leader may have changed. */
+    /**
+     * Returns the resources used since an earlier reading. The allocated bytes are subtracted for each node separately, because the leader
+     * may have changed.
+     */
     public ClusterUsage since(final ClusterUsage earlier) {
         final Map<Integer, Long> allocatedMeanwhile = new TreeMap<>(allocatedBytes);
         earlier.allocatedBytes.forEach((nodeId, bytes) -> allocatedMeanwhile.merge(nodeId, -bytes, Long::sum));

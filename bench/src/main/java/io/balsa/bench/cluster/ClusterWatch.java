@@ -26,7 +26,7 @@ public final class ClusterWatch implements AutoCloseable {
     private final boolean oneProcess;
 
     /**
-     * Creates a watch. It connects with the first query.
+     * Creates a watch. The watch connects to the nodes when it sends the first query.
      *
      * @param addresses addresses of the nodes' client ports, at least one
      * @param clusterId id of the cluster; 0 for any

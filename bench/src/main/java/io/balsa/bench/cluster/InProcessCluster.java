@@ -18,9 +18,9 @@ import java.util.Optional;
 import org.agrona.CloseHelper;
 
 /**
- * Three nodes in this JVM, with their data in a temporary directory. They use the loopback network like separate processes. But they share
- * the heap, the compiled code and the garbage collector with the load. This is useful for a debugger or a profiler, but the results are not
- * comparable.
+ * Three nodes in this JVM, with their data in a temporary directory. They use the loopback network, as separate processes would. But they
+ * share the heap, the compiled code and the garbage collector with the load generator. This form is useful with a debugger or a profiler.
+ * Its results cannot be compared with those of separate processes.
  */
 public final class InProcessCluster implements BenchCluster {
     private static final int SIZE = 3;
@@ -51,7 +51,7 @@ public final class InProcessCluster implements BenchCluster {
     /**
      * Prepares a cluster; {@link #start} starts it.
      *
-     * @param place where to create the temporary directory of the data; on the disk to measure
+     * @param place parent of the temporary data directory; it must be on the disk to measure
      * @param logs directory for the nodes' log file
      * @param profile settings for the nodes; its JVM flags are ignored
      * @throws IOException if the directory or the file cannot be created

@@ -41,7 +41,7 @@ public final class NodeFolder implements AutoCloseable {
      * Creates a folder, and deletes the folders that killed runs have left behind.
      *
      * @param place the parent directory
-     * @throws IOException if it cannot be created
+     * @throws IOException if the folder cannot be created
      */
     public static NodeFolder create(final Path place) throws IOException {
         removeLeftovers(place);
@@ -84,7 +84,7 @@ public final class NodeFolder implements AutoCloseable {
     }
 
     /**
-     * Returns the stage times that a node has written into its data directory so far; empty if it records none.
+     * Returns the stage times that a node has written into its data directory so far. The result is empty if the node records no times.
      *
      * @throws StorageException if the file cannot be read
      */

@@ -25,7 +25,7 @@ public final class ProcessCluster implements BenchCluster {
     /** Number of nodes. */
     public static final int SIZE = 3;
 
-    /** First port to try. It depends on the process, so that two runs that start at the same moment do not choose the same ports. */
+    /** First port to try. It depends on the process id, so that two runs that start at the same moment do not choose the same ports. */
     static final int FIRST_PORT = 17_400 + (int) (ProcessHandle.current().pid() % 100) * 20;
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
@@ -44,7 +44,7 @@ public final class ProcessCluster implements BenchCluster {
     /**
      * Prepares a cluster; {@link #start} starts it.
      *
-     * @param place where to create the temporary directory of the data; on the disk to measure
+     * @param place parent of the temporary data directory; it must be on the disk to measure
      * @param logs directory for the nodes' output, written when the cluster is closed
      * @throws IOException if the directory cannot be created
      */
@@ -53,7 +53,7 @@ public final class ProcessCluster implements BenchCluster {
         return create(place, logs, profile, false);
     }
 
-    /** Prepares a cluster, with TLS or without. Clients that this process creates afterwards get matching TLS settings. */
+    /** Prepares a cluster, with or without TLS. Clients that this process creates afterwards get matching TLS settings. */
     public static ProcessCluster create(
             final Path place, final Path logs, final NodeProfile profile, final boolean hasTls) throws IOException {
         final NodeFolder folder = NodeFolder.create(place);
@@ -113,8 +113,8 @@ public final class ProcessCluster implements BenchCluster {
     }
 
     /**
-     * Kills all nodes, saves their output and deletes their data. After Ctrl-C, two threads call this at the same time; the second one
-     * waits for the first.
+     * Kills all nodes, saves their output and deletes their data. After Ctrl-C, two threads call this method at the same time. The second
+     * thread waits for the first.
      */
     @Override
     public synchronized void close() {

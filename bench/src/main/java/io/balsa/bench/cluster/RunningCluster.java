@@ -43,7 +43,7 @@ public final class RunningCluster implements BenchCluster {
         return ClientConfig.builder().members(String.join(",", addresses)).clusterId(clusterId);
     }
 
-    /** Building the client settings checks the addresses now, before the machine is probed. */
+    /** Checks the addresses by building the client settings. So an invalid address is found before the run measures the machine. */
     private void checkAddresses() {
         clientConfig().build();
     }

@@ -21,11 +21,11 @@ import java.util.function.Consumer;
  *   target/arms/COMMIT.jar     the suite, kept
  *   target/arms/COMMIT/        the work tree while it is built
  *   target/arms/COMMIT.lock    held by the process that builds it
- *   target/arms/here-*.jar     the sources as they lie here, while they are compared
+ *   target/arms/here-*.jar     the suite of this work tree, during a comparison
  * </pre>
  */
 public final class ArmBuilder {
-    /** Names the sources of this work tree, including uncommitted changes. */
+    /** The revision name for the sources of this work tree, including uncommitted changes. */
     public static final String HERE = ".";
 
     private static final int TOLD_LINES = 15;
@@ -53,7 +53,7 @@ public final class ArmBuilder {
      * Resolves a revision to a commit.
      *
      * @param revision a branch, tag or commit, or {@link #HERE}
-     * @throws IOException if there is none
+     * @throws IOException if the revision does not exist
      */
     public String resolve(final String revision) throws IOException {
         return git.ask("rev-parse", "--verify", "--quiet", (revision.equals(HERE) ? "HEAD" : revision) + "^{commit}")
@@ -63,8 +63,8 @@ public final class ArmBuilder {
     }
 
     /**
-     * Returns the revision at which a search starts. This is {@code from} if {@code to} contains it, and otherwise their latest common
-     * ancestor.
+     * Returns the revision at which a search starts. If {@code from} is an ancestor of {@code to}, the search starts at {@code from}.
+     * Otherwise it starts at their latest common ancestor.
      *
      * @throws IOException if a revision does not exist
      */
@@ -77,10 +77,11 @@ public final class ArmBuilder {
     }
 
     /**
-     * Returns the commits after {@code from} up to and including {@code to}, along the first parents, oldest first. Commits that do not
-     * contain {@code from} are left out: they could be slower only because they lack an improvement.
+     * Returns the commits after {@code from}, up to and including {@code to}, oldest first. At a merge, the list follows the first parent.
+     * The list omits commits that do not descend from {@code from}. Those commits could be slower only because they lack an improvement of
+     * {@code from}.
      *
-     * @throws IOException if there are none
+     * @throws IOException if the list would be empty
      */
     public List<String> between(final String from, final String to) throws IOException {
         final String range = resolve(from) + ".." + resolve(to);
@@ -107,7 +108,7 @@ public final class ArmBuilder {
     }
 
     /**
-     * Builds an arm.
+     * Builds an arm, which is one of the builds in a comparison.
      *
      * @param name name of the arm in its fork records
      * @param revision a branch, tag or commit, or {@link #HERE}
@@ -181,7 +182,7 @@ public final class ArmBuilder {
         return built;
     }
 
-    /** Returns the Maven command: from MAVEN_HOME if it exists there, else from the PATH. */
+    /** Returns the Maven command. The command is from MAVEN_HOME if it exists there, and otherwise from the PATH. */
     public static String maven(final Map<String, String> environment) {
         final Path own = Path.of(environment.getOrDefault("MAVEN_HOME", "/nonexistent"), "bin", "mvn");
         return Files.isExecutable(own) ? own.toString() : "mvn";

@@ -11,11 +11,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Stores the builds of baselines. The speed of a machine changes from day to day, so saved results show only large changes. With the saved
- * build, both builds can run in turns.
+ * Stores the builds of baselines. The speed of a machine changes from day to day, so saved results show only large changes. A saved build
+ * avoids this problem, because it can run in turns with the current build.
+ *
+ * <p>Only the machine that saved the baseline has its build. Other machines build the baseline's commit again, which is possible only if
+ * the baseline had no local changes.
  *
  * <pre>
- *   target/arms/baseline-NAME-TIME.jar     saved on the machine of the baseline; elsewhere, its commit is built if it had no local changes
+ *   target/arms/baseline-NAME-TIME.jar     the saved build
  * </pre>
  */
 public final class BaselineBuilds {
@@ -26,7 +29,7 @@ public final class BaselineBuilds {
      * Creates the store for a repository.
      *
      * @param home root of the repository
-     * @param builder builds baselines whose build was deleted
+     * @param builder builds the commit of a baseline if its saved build is missing
      */
     public BaselineBuilds(final Path home, final ArmBuilder builder) {
         arms = Suite.arms(home);
@@ -39,7 +42,10 @@ public final class BaselineBuilds {
         Files.copy(jar, jarOf(baseline), StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Returns the build of a baseline as an arm; empty if it no longer exists and cannot be built again. */
+    /**
+     * Returns the build of a baseline as an arm of a comparison. The result is empty if the build no longer exists and cannot be built
+     * again.
+     */
     public Optional<Arm> find(final Baseline baseline, final String name) throws InterruptedException {
         final String commit = baseline.environment().commit();
         final boolean dirty = baseline.environment().dirty();
@@ -60,7 +66,8 @@ public final class BaselineBuilds {
     }
 
     /**
-     * Returns the directory of a build. Its name contains the start time of the first fork, to distinguish baselines with the same name.
+     * Returns the jar file of a baseline's build. Its name contains the start time of the first fork, to distinguish baselines with the
+     * same name.
      */
     private Path jarOf(final Baseline baseline) {
         final long madeAt = Instant.parse(baseline.forks().get(0).startedAt()).toEpochMilli();

@@ -18,11 +18,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Finds benchmarks whose code differs between the two arms. Each arm runs the benchmark of its own commit. So a change of the benchmark's
- * own code can look like a change in Balsa.
+ * Finds benchmarks whose code differs between the two arms (builds) of a comparison. Each arm runs the benchmark of its own commit. So a
+ * change of the benchmark's own code can look like a change in Balsa.
  *
- * <p>A benchmark's code is its class and all classes of the suite that it needs, compared byte by byte. Even a comment that moves lines
- * counts as a change.
+ * <p>A benchmark's code consists of its class and all classes of the suite that it needs. The class files are compared byte by byte. So
+ * even a new comment counts as a change if it shifts line numbers.
  */
 public final class BenchmarkEdits {
     private static final String BENCHMARKS = "io/balsa/bench/jmh/";
@@ -32,7 +32,7 @@ public final class BenchmarkEdits {
 
     private BenchmarkEdits() {}
 
-    /** Returns remarks on a comparison, which name the benchmarks that differ between its arms. */
+    /** Returns remarks for the report of a comparison. The remarks name the benchmarks whose code differs between the arms. */
     public static List<String> remarks(final Arm armA, final Arm armB, final Path ownJar, final List<ForkPlan> plans)
             throws IOException {
         final List<String> edited = between(armA, armB, ownJar, plans);
@@ -45,7 +45,7 @@ public final class BenchmarkEdits {
     /**
      * Compares the benchmarks of two arms.
      *
-     * @param ownJar jar of this program; it is on the class path after the jar of each arm, as for forks
+     * @param ownJar jar of this program; it follows the jar of each arm on the class path, as it does in a fork
      * @return class and method of each benchmark that differs
      * @throws IOException if a jar cannot be read
      */

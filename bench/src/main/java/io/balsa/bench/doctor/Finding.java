@@ -4,7 +4,7 @@ package io.balsa.bench.doctor;
  * The result of one check.
  *
  * @param subject what was checked
- * @param found its state, as reported by the system
+ * @param found the state of the subject, as reported by the system
  * @param grade effect on measurements
  * @param advice what to do; empty if there is nothing to do
  */

@@ -4,12 +4,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All lines of the figure that come from one source.
+ * All lines of the Raft paper's figure that come from one source.
  *
  * @param name short display name
  * @param source where the times come from
  * @param setup rules and times of the simulation; {@code null} for published curves
- * @param lines one for each range of timeouts
+ * @param lines one line for each range of timeouts
  */
 public record ElectionCurves(
         String name, String source, @Nullable ElectionSetup setup, List<ElectionTimes> lines) {

@@ -3,11 +3,11 @@ package io.balsa.bench.election;
 import java.util.List;
 
 /**
- * The reproduced figure, saved as {@code elections.json}.
+ * The reproduction of the Raft paper's figure, saved as {@code elections.json}.
  *
  * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
  * @param commit full hash of the simulated code's commit
- * @param dirty whether the sources differed from it
+ * @param dirty whether the sources differed from that commit
  * @param seed seed of all trials
  * @param tickMs length of a tick of the simulated clock
  * @param patienceMs time limit of a trial

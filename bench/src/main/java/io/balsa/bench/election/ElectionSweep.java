@@ -8,18 +8,22 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Computes every line of the figure, with the paper's rules and with Balsa's, on a slow disk and on a fast one.
+ * Computes every line of the Raft paper's figure. Each line is computed with the paper's rules and with Balsa's rules, on a slow disk and
+ * on a fast disk.
  *
- * <p>The paper reports a "broadcast time" of about 15 ms on gigabit Ethernet (dissertation, 9.4). This is a network round trip plus a disk
- * write. The paper does not give the two parts separately. Here, the network takes 2 ms, and a slow disk takes the other 13 ms. A fast disk
- * takes 0.2 ms.
+ * <p>The paper reports a "broadcast time" of about 15 ms on gigabit Ethernet (dissertation, 9.4). That time is a network round trip plus a
+ * disk write. The paper does not give the two parts separately. Here, the network takes 2 ms, and a slow disk takes the other 13 ms. A fast
+ * disk takes 0.2 ms.
  *
- * <p>Threading: trials run on all processors; each one has its own seed, so the results do not depend on the number of processors.
+ * <p>Threading: trials run on all processors. Each trial has its own seed, so the results do not depend on the number of processors.
  */
 public final class ElectionSweep {
     private static final double PATIENCE_MS = 20_000;
 
-    /** Divisor for the number of trials if the timeouts cause very long elections. The paper also ran only a tenth of these trials. */
+    /**
+     * Timeouts without randomness cause very long elections, so their number of trials is divided by this value. The paper also ran only a
+     * tenth of these trials.
+     */
     private static final int FEWER = 10;
 
     private static final Span ONE_WAY = new Span(0.5, 1.5);
@@ -44,7 +48,7 @@ public final class ElectionSweep {
     }
 
     /**
-     * Runs all lines.
+     * Runs the trials for all lines of the figure.
      *
      * @param progress notified when a part starts
      * @throws IOException if the published curves cannot be read
@@ -77,7 +81,7 @@ public final class ElectionSweep {
                 .toList();
     }
 
-    /** Runs one line. */
+    /** Runs the trials for one line of the figure. */
     ElectionTimes line(final ElectionSetup setup, final Timeouts timeouts) {
         final boolean random = timeouts.mostMs() > timeouts.leastMs();
         final long[] ticks = LongStream.range(0, random ? trials : trials / FEWER)

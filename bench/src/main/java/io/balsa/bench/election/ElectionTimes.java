@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param trials number of trials; each is one crash of a leader
  * @param elected number of trials that ended with a new leader; the other trials timed out
  * @param meanMs mean time from the crash until all other nodes know the new leader; {@code null} if a trial timed out
- * @param percentilesMs the percentiles 0 to 100, in milliseconds; null for a percentile that falls on trials that timed out
+ * @param percentilesMs the percentiles 0 to 100, in milliseconds; a percentile is null if its trial timed out
  */
 public record ElectionTimes(
         String timeouts, int trials, int elected, @Nullable Double meanMs, List<@Nullable Double> percentilesMs) {
@@ -41,7 +41,7 @@ public record ElectionTimes(
         return Math.rint(ms * 10) / 10;
     }
 
-    /** Returns the median; {@code null} if half of the trials timed out. */
+    /** Returns the median; {@code null} if more than half of the trials timed out. */
     public @Nullable Double medianMs() {
         return percentilesMs.get(PERCENT / 2);
     }

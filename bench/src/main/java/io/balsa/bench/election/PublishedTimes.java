@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The published curves. They are in a resource file next to this class, which names their source. */
+/** The published curves. They are in a resource file next to this class. That file also names their source. */
 public final class PublishedTimes {
     private static final String FILE = "published.csv";
     private static final String POINTS = "points published as github.com/heidihoward/ocaml-raft-data, commit 6230d71";

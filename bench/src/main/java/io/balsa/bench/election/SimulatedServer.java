@@ -8,7 +8,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * A core with a disk and a network that have random delays. Its log contains only terms and no bytes, because a vote needs nothing else.
+ * A consensus core with a simulated disk and network, which both have random delays. Its log contains only terms and no payloads, because a
+ * vote needs nothing else.
  *
  * <p>Threading: one thread.
  */
@@ -25,7 +26,7 @@ final class SimulatedServer implements RaftOutput {
     /**
      * Creates a server.
      *
-     * @param peers all live servers, indexed by id - 1, filled by the caller; a server with a higher id has crashed
+     * @param peers all live servers, indexed by id - 1. The caller fills the array. A server whose id is beyond the array has crashed.
      */
     SimulatedServer(
             final Raft core,
@@ -72,7 +73,7 @@ final class SimulatedServer implements RaftOutput {
         return core.status().config().nodeId();
     }
 
-    /** Runs one write at a time. Requests made during a write are included in the next one. */
+    /** Runs one write at a time. Requests made during a write are included in the next write. */
     private void write(final long sequence) {
         askedSequence = sequence;
         if (!writing) {
@@ -100,7 +101,7 @@ final class SimulatedServer implements RaftOutput {
 
     @Override
     public void onTermStart(final long index, final long term) {
-        // The core's table of terms is the only log here.
+        // Nothing to store: the core's table of terms is the only log in this simulation.
     }
 
     @Override

@@ -18,7 +18,7 @@ public record Timeouts(int leastMs, int mostMs) {
             new Timeouts(150, 200),
             new Timeouts(150, 300));
 
-    /** The timeouts for the lower graph, with different lengths of timeouts. Its last line is also the last line of the upper graph. */
+    /** The timeouts for the lower graph, from short to long. Its last line is also the last line of the upper graph. */
     public static final List<Timeouts> SCALE = List.of(
             new Timeouts(12, 24),
             new Timeouts(25, 50),

@@ -6,7 +6,8 @@ import java.util.PriorityQueue;
 /**
  * A simulated clock with scheduled events.
  *
- * <p>A tick is {@value #TICK_MS} ms. This is short enough for timeouts that differ by only one millisecond. Threading: one thread.
+ * <p>A tick is {@value #TICK_MS} ms. That is short enough to distinguish timeouts that differ by only one millisecond. Threading: one
+ * thread.
  */
 final class VirtualTime {
     /** Length of a tick. */

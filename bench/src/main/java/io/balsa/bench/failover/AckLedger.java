@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records which commands were acknowledged. Also records the first acknowledgement of a command sent after a crash.
  *
- * <p>Threading: see {@link CommandPort}. Any thread may call {@link #onCrash}. The other methods are for use after the load.
+ * <p>Threading: see {@link CommandPort}. Any thread may call {@link #onCrash}. Read the results only after the load has ended.
  */
 final class AckLedger implements CommandPort, CommandPort.AnswerHandler {
     private static final long NOT_YET = Long.MAX_VALUE;
@@ -27,7 +27,7 @@ final class AckLedger implements CommandPort, CommandPort.AnswerHandler {
         this.clock = clock;
     }
 
-    /** Records the time from which the leader is dead. That leader cannot answer any command sent later. */
+    /** Records a time at which the leader is already dead. That leader cannot answer any command that is sent later. */
     void onCrash(final long nowNs) {
         crashNs = nowNs;
     }
@@ -70,7 +70,7 @@ final class AckLedger implements CommandPort, CommandPort.AnswerHandler {
         }
     }
 
-    /** Returns the numbers of acknowledged commands. */
+    /** Returns the acknowledged commands, as a set of their tags. */
     BitSet acknowledged() {
         return acknowledged;
     }

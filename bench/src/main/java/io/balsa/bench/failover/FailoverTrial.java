@@ -46,7 +46,7 @@ public final class FailoverTrial {
     /**
      * Kills the leader once and restarts it.
      *
-     * @param round number of the round, from 1; keys and files are named after it
+     * @param round number of the round, from 1; the names of keys and files contain it
      * @throws IOException if raw latencies cannot be written
      * @throws InterruptedException if the thread is interrupted
      */

@@ -7,13 +7,13 @@ import java.util.BitSet;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Compares the store with the acknowledged commands of a load of unique appends.
+ * Compares the contents of the store with the acknowledged commands. Each command of the load has appended to a key of its own.
  *
  * @param lost acknowledged commands whose key is missing
  * @param repeated keys whose value is not the result of exactly one command
  */
 record StoreCheck(long lost, long repeated) {
-    /** Reads all keys with the load's prefix, linearizably, and compares. */
+    /** Reads all keys with the load's prefix in linearizable reads, and compares them with the acknowledged commands. */
     static StoreCheck of(final KvClient client, final String prefix, final int valueLength, final BitSet acknowledged) {
         final BitSet present = new BitSet();
         final LongAdder repeated = new LongAdder();

@@ -26,13 +26,14 @@ import java.util.stream.Collectors;
 /**
  * Runs benchmarks with the allocation profiler and finds those that allocate.
  *
- * <p>A JVM itself allocates occasionally, mainly while it warms up. But code that allocates does so in every iteration. So a benchmark that
- * exceeds the limit is repeated several times, with longer and longer iterations. It fails only if it exceeds the limit every time.
+ * <p>A JVM itself allocates occasionally, mainly while it warms up. In contrast, an allocation in the measured code appears in every
+ * iteration. So a benchmark that exceeds the limit is repeated several times, with longer and longer iterations. The benchmark fails only
+ * if it exceeds the limit every time.
  *
  * <p>Threading: one thread; the benchmarks run in separate JVMs, one after the other.
  */
 public final class AllocationGate {
-    /** Fixed values for some parameters. A larger cluster only runs the same code more often. */
+    /** Fixed values for some benchmark parameters. One cluster size is enough, because a larger cluster only runs the same code more often. */
     public static final String PARAMETERS = "size=3";
 
     private static final double PROFILED_SECONDS = 1;
@@ -47,7 +48,7 @@ public final class AllocationGate {
     /**
      * Creates a gate.
      *
-     * @param settings which benchmarks, how often and how long
+     * @param settings which benchmarks to run, how often and for how long
      * @param brief whether each benchmark runs only with the first value of each parameter
      * @param directory directory for JMH's results and logs, and for flame graphs
      */
@@ -60,7 +61,7 @@ public final class AllocationGate {
     /**
      * A benchmark that allocates.
      *
-     * @param record what it measured
+     * @param record the results of the benchmark
      * @param where the path of the flame graph, or the reason why there is none
      */
     public record Offender(MicroRecord record, String where) {}
@@ -69,7 +70,7 @@ public final class AllocationGate {
      * The results of the gate.
      *
      * @param measured all benchmarks except those that failed
-     * @param offenders those that allocate
+     * @param offenders the benchmarks that allocate
      * @param failures one line for each benchmark that could not be measured
      */
     public record Verdict(List<MicroRecord> measured, List<Offender> offenders, List<String> failures) {}
@@ -101,7 +102,7 @@ public final class AllocationGate {
         return new Verdict(measured, offenders, failures);
     }
 
-    /** Returns the number of benchmarks to run. Each combination of parameters counts. */
+    /** Returns the number of benchmarks to run. Each combination of parameters counts as one benchmark. */
     public int count() {
         return suite(settings).count();
     }
@@ -143,7 +144,10 @@ public final class AllocationGate {
                 .toList();
     }
 
-    /** Measures some benchmarks again with longer iterations. JMH runs all parameters of a method, so the results are filtered. */
+    /**
+     * Measures some benchmarks again with longer iterations. JMH runs a benchmark method with all its parameter values, so the results are
+     * filtered afterwards.
+     */
     private List<MicroRecord> measureAgain(final List<MicroRecord> suspects, final int iterationMs) throws IOException {
         final String methods = suspects.stream()
                 .map(record -> Pattern.quote(record.name()))

@@ -1,9 +1,8 @@
 /**
  * The allocation gate: on every machine, the benchmarks of the commit path must allocate nothing.
  *
- * <p>This is the second of three levels. The first level is tests in {@code core}, which measure each agent. The third level is a cluster
- * that runs without a garbage collector. For each benchmark that allocates, {@link io.balsa.bench.profiling} draws a flame graph of the
- * allocations.
+ * <p>This gate is one of three checks for allocation. In addition, tests in {@code core} measure each agent, and a cluster runs without a
+ * garbage collector. For each benchmark that allocates, {@link io.balsa.bench.profiling} draws a flame graph of the allocations.
  */
 @NullMarked
 package io.balsa.bench.gate;

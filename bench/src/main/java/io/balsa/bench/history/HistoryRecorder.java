@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Adds the results of runs, baselines and comparisons to the history. The caller must check that they are valid. */
+/** Adds the results of runs, baselines and comparisons to the history. The caller must check that the results are valid. */
 public final class HistoryRecorder {
     private final Path home;
     private final Path results;
@@ -43,8 +43,8 @@ public final class HistoryRecorder {
     }
 
     /**
-     * Returns whether a run's figures are comparable with other runs on this machine. This requires that the nodes were separate processes
-     * on this machine. Otherwise they ran on different hardware, or shared a JVM with the load.
+     * Returns whether a run's figures are comparable with other runs on this machine. They are comparable only if the nodes were separate
+     * processes on this machine. In the other cases, the nodes may have run on different hardware, or shared a JVM with the load generator.
      */
     public static boolean takes(final RunRecord run) {
         return run.cluster().form() == ClusterForm.PROCESSES;
@@ -53,7 +53,7 @@ public final class HistoryRecorder {
     /**
      * Adds a run.
      *
-     * @return the file
+     * @return the history file
      */
     public Path add(final RunDirectory directory) throws IOException {
         final RunRecord run = directory.readRun();
@@ -71,7 +71,7 @@ public final class HistoryRecorder {
      * Adds forks that were saved as a baseline or compared with one.
      *
      * @param forks forks of one arm, all from the commit of this environment
-     * @return the file
+     * @return the history file
      */
     public Path addBaseline(
             final ComparisonDirectory directory, final Environment environment, final List<ForkRecord> forks)
@@ -87,10 +87,10 @@ public final class HistoryRecorder {
     }
 
     /**
-     * Adds both arms of a comparison, one line for each commit. Two arms of the same build count as one measurement. An arm with
-     * uncommitted changes is left out. The line of arm B also contains its difference from arm A.
+     * Adds both arms (builds) of a comparison, with one line for each commit. Two arms of the same build count as one measurement. An arm
+     * with uncommitted changes is left out. The line of arm B also contains its difference from arm A.
      *
-     * @return the file
+     * @return the history file
      */
     public Path addComparison(final ComparisonDirectory directory, final ComparisonRecord found) throws IOException {
         final List<ForkRecord> all = directory.readForks();
@@ -117,7 +117,8 @@ public final class HistoryRecorder {
     }
 
     /**
-     * Returns the difference between arm B and arm A. {@code null} if arm A has local changes, is a saved baseline or has the same commit.
+     * Returns the difference between arm B and arm A. Returns {@code null} if arm A has local changes, is a saved baseline, or has the same
+     * commit as arm B.
      */
     private static @Nullable Against against(final ComparisonRecord found, final List<ForkRecord> forks) {
         final Environment other = found.armA().environment();
@@ -158,10 +159,10 @@ public final class HistoryRecorder {
     }
 
     /**
-     * Returns the name of a directory in the history: its path relative to the results. For a directory in another place, this is its name
-     * alone.
+     * Returns the name under which the history lists a directory. The name is the path relative to the results directory. For a directory
+     * in another place, it is only the last part of the path.
      *
-     * @throws IOException if it does not exist
+     * @throws IOException if the directory does not exist
      */
     public String nameOf(final Path directory) throws IOException {
         final Path real = directory.toRealPath();

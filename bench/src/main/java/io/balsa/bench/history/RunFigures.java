@@ -17,8 +17,8 @@ import java.util.Objects;
 import org.HdrHistogram.Histogram;
 
 /**
- * The figures of a run for the history. Figures of a load cover its whole measured part. Their spread is half of the interquartile range
- * over its intervals.
+ * The figures of a run for the history. Each figure of a load covers the whole measured part of the load. The spread of a figure is half of
+ * the interquartile range of its values over the load's intervals.
  */
 public final class RunFigures {
     private static final double NS_PER_MS = 1e6;
@@ -34,7 +34,7 @@ public final class RunFigures {
     }
 
     /**
-     * Returns the figures, without failed loads and without results that the machine distorted.
+     * Returns the figures, except for failed loads and for results from times when the machine was busy.
      *
      * @throws IOException if raw latencies cannot be read
      */
@@ -52,7 +52,7 @@ public final class RunFigures {
         return List.copyOf(all.figures);
     }
 
-    /** Adds the limit of the machine, for comparison with the other figures. */
+    /** Adds the limit, which is the time that the hardware alone needs for a durable commit. The other figures can be compared with it. */
     private void addLimit() {
         figures.add(new Figure(
                 "limit",

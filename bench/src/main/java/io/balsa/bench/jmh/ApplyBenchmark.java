@@ -15,8 +15,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Cost of the apply stage for a batch of commands: sessions, replies, and writing the answers to the ring. The log and the state machine do
- * nothing here.
+ * Cost of the apply stage for a batch of commands: checking the sessions, storing the replies, and writing them to the ring. The log and
+ * the state machine do nothing here.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -27,7 +27,7 @@ public class ApplyBenchmark {
     private static final int COMMAND_BYTES = 256;
     private static final long INITIAL_REPLY_BYTES = 1 << 20;
 
-    /** Size of a reply in bytes. The reply is copied into the session and to the ring; the command is not copied. */
+    /** Size of a reply in bytes. The reply is copied into the session and to the ring. The command is not copied. */
     @Param({"16", "256", "4096", "65536"})
     public int replyBytes;
 

@@ -11,7 +11,8 @@ import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.runner.format.OutputFormat;
 
 /**
- * Notifies a listener when a benchmark starts and when its result is known. It also stores why a benchmark failed, which JMH only prints.
+ * Notifies a listener when a benchmark starts and when its result is known. This class also stores why a benchmark failed, because JMH only
+ * prints the reason.
  *
  * <p>Threading: the thread that runs the benchmarks.
  */
@@ -20,7 +21,7 @@ final class BenchmarkWatch extends ForwardingFormat {
 
     private final JmhSuite.Listener listener;
     private final List<MicroRecord> measured = new ArrayList<>();
-    /** Errors of the benchmarks without a result, by name and parameters; the text is empty if no error was seen. */
+    /** Errors of the benchmarks without a result, by name and parameters. The text is empty if no error was seen. */
     private final Map<String, String> reasons = new LinkedHashMap<>();
 
     private int begun;
@@ -37,7 +38,7 @@ final class BenchmarkWatch extends ForwardingFormat {
         return measured;
     }
 
-    /** Returns why benchmarks failed, by name and parameters; the text is empty if the reason is unknown. */
+    /** Returns why benchmarks failed, by name and parameters. The text is empty if the reason is unknown. */
     Map<String, String> reasons() {
         return reasons;
     }

@@ -1,6 +1,6 @@
 package io.balsa.bench.jmh;
 
-/** How a client reaches the nodes of its process. */
+/** How a client reaches the nodes that run in the same process. */
 public enum ClientWay {
     /** Through memory. */
     MEMORY,

@@ -18,8 +18,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Sends commands, or queries in each {@link ReadMode}, to three nodes that sync their logs to the disk of {@code -Djava.io.tmpdir}. A fixed
- * number of requests is always unanswered. {@link ReadModeBenchmark} compares the work for the same requests, without disk and sockets.
+ * Sends commands, or queries in each {@link ReadMode}, to three nodes that sync their logs to the disk of {@code -Djava.io.tmpdir}. The
+ * client always keeps a fixed number of requests outstanding. {@link ReadModeBenchmark} measures the same requests without disk and
+ * sockets.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -35,7 +36,7 @@ public class DurableRequestBenchmark {
     @Param
     public Request request;
 
-    /** Requests that are unanswered at a time. */
+    /** Number of requests that wait for their answer at the same time. */
     @Param({"1", "256"})
     public int outstanding;
 
@@ -58,7 +59,7 @@ public class DurableRequestBenchmark {
         cluster.close();
     }
 
-    /** Sends a request. If too many are unanswered, it first waits for an answer. */
+    /** Sends a request. If too many requests are outstanding, this method first waits for an answer. */
     @Benchmark
     public long send() {
         while (client.outstandingCommands() + client.outstandingQueries() >= outstanding) {

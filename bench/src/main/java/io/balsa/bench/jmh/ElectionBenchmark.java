@@ -11,8 +11,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * An election between the cores of a cluster on one thread, from the start of the campaign until all members have committed the new
- * leader's first entry.
+ * Cost of an election between the consensus cores of a cluster, which all run on one thread. The time counts from the start of the campaign
+ * until all members have committed the new leader's first entry.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -46,7 +46,7 @@ final class EndlessCommands implements LogCursor {
         buffer = new UnsafeBuffer(new byte[payloadBytes + HEAD_BYTES]);
     }
 
-    /** Returns a log with two entries for each command: the first one sets the clock. */
+    /** Returns a log with two entries for each command. The first entry sets the clock. */
     static EndlessCommands withClock(final int payloadBytes) {
         return new EndlessCommands(payloadBytes, 2);
     }

@@ -29,8 +29,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * A command whose state machine sends an event to each of 1,000 clients. The score is the time for one event, until its client has handled it
- * and has asked for the next one. All clients share one thread.
+ * Sends a command for which the state machine sends an event to each of 1,000 clients. The score is the time for one event. That time lasts
+ * until the client has handled the event and has asked for the next one. All clients share one thread.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -38,7 +38,7 @@ import org.openjdk.jmh.annotations.TearDown;
 public class EventBenchmark {
     private static final int CLIENTS = 1_000;
     private static final int EVENT_BYTES = 64;
-    /** Buffer size of each client. It is less than the default, because there are many clients with little to send. */
+    /** Buffer size of each client. It is less than the default, because there are many clients and each sends little. */
     private static final int CLIENT_BUFFER_BYTES = 16 << 10;
 
     private static final long LONGEST_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
@@ -62,7 +62,7 @@ public class EventBenchmark {
         }
     }
 
-    /** Stops the clients and the node, and deletes its files. */
+    /** Stops the clients and the node, and deletes the node's files. */
     @TearDown
     public void close() throws IOException {
         receivers.forEach(receiver -> receiver.client.close());
@@ -124,7 +124,7 @@ public class EventBenchmark {
         }
     }
 
-    /** Sends each command to all sessions. */
+    /** Sends the bytes of each command to all sessions, as an event. */
     private static final class Publisher implements SessionStateMachine {
         private final LongArrayList sessionIds = new LongArrayList();
         private @Nullable Events events;

@@ -9,8 +9,8 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**
- * A state machine that costs almost nothing. It answers each command with its index and each query with its length. It has no state to store in a
- * snapshot.
+ * A state machine that costs almost nothing. It answers each command with the command's index, and each query with the query's length. It has no
+ * state to store in a snapshot.
  */
 final class FixedAnswer implements StateMachine, StateSnapshot {
     private final int length;
@@ -48,6 +48,6 @@ final class FixedAnswer implements StateMachine, StateSnapshot {
 
     @Override
     public void close() {
-        // There are no resources to release, neither here nor in a snapshot.
+        // Neither the state machine nor its snapshot has resources to release.
     }
 }

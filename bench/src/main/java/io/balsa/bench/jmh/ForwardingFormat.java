@@ -10,7 +10,7 @@ import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.format.OutputFormat;
 
-/** Forwards all output of JMH to another format, so that a subclass can intercept it. */
+/** Forwards all output of JMH to another format, so that a subclass can intercept the output. */
 class ForwardingFormat implements OutputFormat {
     private final OutputFormat target;
 

@@ -1,13 +1,13 @@
 package io.balsa.bench.jmh;
 
 /**
- * Makes benchmarks slower by a known fraction, to test whether a comparison detects it. With {@code -Dbalsa.bench.handicap=0.1}, every
- * tenth operation runs twice and counts once. Without this flag, the compiler removes the call.
+ * Makes benchmarks slower by a known fraction, to test whether a comparison detects the slowdown. With {@code -Dbalsa.bench.handicap=0.1},
+ * every tenth operation runs twice and counts once. Without this flag, the JIT compiler removes the check for a repetition.
  *
  * <p>Threading: the one thread of a benchmark.
  */
 public final class Handicap {
-    /** The system property with the share, 0 to 1. */
+    /** The system property that holds the slowdown, as a fraction from 0 to 1. */
     private static final String PROPERTY = "balsa.bench.handicap";
 
     private static final double SHARE = Double.parseDouble(System.getProperty(PROPERTY, "0"));
@@ -17,7 +17,7 @@ public final class Handicap {
 
     private Handicap() {}
 
-    /** Returns the JVM flag that makes benchmarks slower by a share, 0 to 1. */
+    /** Returns the JVM flag that makes benchmarks slower by a fraction from 0 to 1. */
     public static String flag(final double share) {
         return "-D" + PROPERTY + "=" + share;
     }

@@ -5,15 +5,16 @@ import io.balsa.bench.result.MicroRecord;
 /** Distinguishes the allocations of a benchmark from the allocations that JMH and its profiler make in each iteration. */
 public final class HarnessAllocation {
     /**
-     * A benchmark below this number of bytes per operation counts as allocating nothing. The profiler counts its own objects too, so it
-     * never reports 0.
+     * If a benchmark allocates fewer bytes per operation than this limit, it counts as free of allocation. The limit is above 0, because
+     * the profiler counts its own objects too.
      */
     public static final double LIMIT_BYTES = 0.01;
 
     /**
-     * Highest number of bytes that JMH and its profiler allocate per iteration. About 6 KB were observed. If operations are long, an
-     * iteration has few of them, so the limit per operation is higher. An object has at least 16 bytes. So one object per operation is
-     * detected if an iteration has more than a thousand operations. This is true for all but the largest batches.
+     * Highest number of bytes that JMH and its profiler allocate per iteration. About 6 KB were observed. The limit per operation is this
+     * value divided by the number of operations in an iteration. So slow operations have a higher limit. An object has at least 16 bytes.
+     * So one object per operation is detected if an iteration has more than a thousand operations. Only benchmarks with the largest batches
+     * have fewer operations.
      */
     private static final double HARNESS_BYTES = 16 << 10;
 
@@ -31,7 +32,7 @@ public final class HarnessAllocation {
         return !(record.allocatedBytesPerOp() < limitBytes(record, iterationMs));
     }
 
-    /** Returns the limit in bytes per operation, from the time of an operation and the shortest length of an iteration. */
+    /** Returns the limit in bytes per operation. The limit depends on the time of an operation and the shortest length of an iteration. */
     static double limitBytes(final MicroRecord record, final double iterationMs) {
         return Math.max(LIMIT_BYTES, HARNESS_BYTES / operations(record, iterationMs * NS_PER_MS));
     }

@@ -29,7 +29,7 @@ public class IdleGroupBenchmark {
     private InProcessGroup group;
     private InProcessGroup silent;
 
-    /** Starts a group of three, and a second one in which heartbeats are so rare that they cost nothing. */
+    /** Starts two groups of three members. In the second group, heartbeats are so rare that their cost does not matter. */
     @Setup
     public void start() {
         group = new InProcessGroup(3, 0, false, config -> config.ticks(10 * heartbeatTicks, heartbeatTicks));
@@ -50,7 +50,10 @@ public class IdleGroupBenchmark {
         tick(silent.follower());
     }
 
-    /** Exchanges heartbeats, so that the leader stays leader and the follower never starts an election. */
+    /**
+     * Ticks one core many times. Then the group exchanges heartbeats, so that the leader stays leader and the follower never starts an
+     * election.
+     */
     private void tick(final Raft core) {
         for (int i = 0; i < TICKS; i++) {
             core.tick();

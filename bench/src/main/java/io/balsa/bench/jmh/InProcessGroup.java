@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * A consensus group on one thread. It has real consensus cores, but memory instead of disks, and method calls instead of sockets. A write
- * is durable immediately. A message arrives while its sender is being drained.
+ * is durable immediately. A message reaches its receiver during the sender's call of {@code drain}.
  *
  * <p>Threading: one thread. Nothing is allocated after the first election.
  */
@@ -112,9 +112,8 @@ final class InProcessGroup {
     long elect() {
         leader.stepDown();
         for (final Raft core : cores) {
-            // The followers must first time out on the leader. Otherwise they would reject the vote request, because
-            // they have just heard
-            // from it.
+            // The followers must first forget the leader, as after a timeout. Otherwise they would reject the vote
+            // request, because they have just heard from a leader.
             core.forgetLeader();
         }
         leader.campaign();
@@ -141,7 +140,7 @@ final class InProcessGroup {
         return cores[1];
     }
 
-    /** Lets one heartbeat interval pass for the leader. It sends heartbeats to all followers, and they answer. */
+    /** Lets one heartbeat interval pass for the leader. The leader sends heartbeats to all followers, and they answer. */
     void exchangeHeartbeats() {
         leader.tick();
         for (int i = 0; i < cores.length; i++) {

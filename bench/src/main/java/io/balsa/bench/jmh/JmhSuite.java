@@ -33,7 +33,10 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** Runs the benchmarks of this package with the settings of a profile, in separate JVMs with the same flags as this one. */
+/**
+ * Runs the benchmarks of this package with the settings of a profile. The benchmarks run in separate JVMs, which have the same flags as the
+ * current JVM.
+ */
 public final class JmhSuite {
     private static final String ALLOCATION = "gc.alloc.rate.norm";
     /** Time to start a JVM and connect it to JMH. */
@@ -54,7 +57,7 @@ public final class JmhSuite {
         this.brief = brief;
     }
 
-    /** Returns a suite of the same benchmarks, each only with the first value of each parameter. */
+    /** Returns a suite of the same benchmarks. Each benchmark runs only with the first value of each parameter. */
     public JmhSuite brief() {
         return new JmhSuite(settings, true);
     }
@@ -98,7 +101,7 @@ public final class JmhSuite {
     /**
      * The results of the benchmarks.
      *
-     * @param measured the results, in the order in which they ran
+     * @param measured the results, in the order in which the benchmarks ran
      * @param failures one line for each benchmark that failed or whose JVM ended, with the reason
      */
     public record Outcome(List<MicroRecord> measured, List<String> failures) {}
@@ -123,7 +126,7 @@ public final class JmhSuite {
         return !settings.text(BenchSetting.JMH_INCLUDE).isEmpty();
     }
 
-    /** Returns the number of benchmarks. Each combination of parameters counts. */
+    /** Returns the number of benchmarks. Each combination of parameters counts as one benchmark. */
     public int count() {
         return entries().stream()
                 .mapToInt(entry -> brief ? 1 : combinations(entry))
@@ -146,7 +149,7 @@ public final class JmhSuite {
     /**
      * Runs the benchmarks. If one fails, the others still run.
      *
-     * @param json file for JMH's own results; for a brief suite, it has only the results of the last benchmark
+     * @param json file for JMH's own results; for a brief suite, the file has only the results of the last benchmark
      * @param log file for JMH's output
      * @throws IOException if JMH cannot run
      */
@@ -224,7 +227,7 @@ public final class JmhSuite {
         return value == null ? null : value.getScore();
     }
 
-    /** Returns name and parameters. */
+    /** Returns the name of a benchmark, followed by its parameters. */
     static String titleOf(final BenchmarkParams parameters) {
         final Map<String, String> values = parametersOf(parameters);
         return nameOf(parameters) + (values.isEmpty() ? "" : " " + values);

@@ -13,7 +13,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Cost of revisions and of the history for a plain put. Compare the values of {@code history} within one run. */
+/**
+ * Measures how much revisions and the history add to the cost of a plain put. Compare the scores for the values of {@code history} within
+ * one run.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -22,7 +25,10 @@ public class KvHistoryBenchmark {
     @Param({"1000", "100000"})
     private int entries;
 
-    /** The store without revisions, with revisions (the default), and with 16 MiB of history. */
+    /**
+     * The setup of the store: "unknown" has no revisions, "none" has revisions but no history (the default), and "recent" has 16 MiB of
+     * history.
+     */
     @Param({"unknown", "none", "recent"})
     private String history;
 

@@ -16,16 +16,16 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Cost of a put into the key-value store with its default settings, without a snapshot and while a snapshot is open. In the second case, the
- * first write to each page copies it.
+ * Cost of a put into the key-value store with its default settings. The benchmark runs without a snapshot, and with an open snapshot. With
+ * an open snapshot, the first write to each page copies the page.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class KvPutBenchmark {
     /**
-     * Number of keys that are replaced in turn. 100,000 keys need thousands of pages, and all pages are soon written to. 1,000
-     * keys fit into a cache.
+     * Number of keys that are replaced in turn. 100,000 keys need thousands of pages, and the benchmark soon writes to all of them. 1,000
+     * keys fit into the processor's cache.
      */
     @Param({"1000", "100000"})
     private int entries;

@@ -12,7 +12,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Applies puts to a store without a log. The values have {@value #VALUE_LENGTH} bytes, and the keys are scattered and have eight bytes. */
+/**
+ * Applies puts to a store without a log. Each value has {@value #VALUE_LENGTH} bytes. Each key has eight bytes, and the keys are spread
+ * over the whole key space.
+ */
 final class KvPuts implements CommittedCommand {
     static final int VALUE_LENGTH = 256;
 
@@ -53,7 +56,7 @@ final class KvPuts implements CommittedCommand {
         return index;
     }
 
-    /** Applies all later commands with revisions enabled. */
+    /** Enables revisions for all later commands. */
     void useRevisions() {
         version = KvRequestLayout.COMMAND_VERSION;
     }

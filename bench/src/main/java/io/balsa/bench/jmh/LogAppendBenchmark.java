@@ -21,11 +21,11 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Cost of appending an entry for the consensus thread (frame, copy, CRC32C and position), compared with the cost of only the copy and the
- * CRC32C.
+ * Measures how long the consensus thread needs to append an entry. An append writes the frame, copies the payload, computes the CRC32C and
+ * records the position. For comparison, a second benchmark does only the copy and the CRC32C.
  *
- * <p>Nothing is written or synced, because that would measure the disk. When the append buffer is full, its entries are truncated again, so
- * that the log does not grow during the measurement. Entries of every size use the whole buffer, so that small ones do not stay in the
+ * <p>Nothing is written or synced, because that would measure the disk. When the append buffer is full, its entries are truncated, so that
+ * the log does not grow during the measurement. Entries of every size use the whole buffer, so that small ones do not stay in the
  * processor's cache. Both benchmarks process the same number of bytes.
  */
 @State(Scope.Thread)
@@ -66,7 +66,7 @@ public class LogAppendBenchmark {
         bench.close();
     }
 
-    /** Appends entries, and truncates them when the buffer is full. */
+    /** Appends entries, and truncates the log when the buffer is full. */
     @Benchmark
     @OperationsPerInvocation(ENTRIES)
     public long append() {
@@ -83,7 +83,7 @@ public class LogAppendBenchmark {
         return log.lastIndex();
     }
 
-    /** Copies entries to the positions of their payloads, and computes a checksum for each. */
+    /** Copies each payload to the position that it would have in the append buffer, and computes its checksum. */
     @Benchmark
     @OperationsPerInvocation(ENTRIES)
     public long copyAndChecksum() {

@@ -17,8 +17,8 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /**
  * Reads a segment of 64 MiB through a cursor, which checks every entry. For comparison, other benchmarks read the same memory without
- * parsing it. The unit is MiB per second, and all data is in the page cache. Forks differ, because the kernel places the file differently
- * each time. {@code scripts/bench log} makes the same comparison on one file.
+ * parsing it. The unit is MiB per second, and all data is in the page cache. The scores of forks differ, because the kernel places the file
+ * differently each time. {@code scripts/bench log} makes the same comparison on one file.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
@@ -51,14 +51,14 @@ public class LogReadBenchmark {
         return segment.readEntries();
     }
 
-    /** Only reads the memory. This is an upper limit for the speed. */
+    /** Only reads the memory. The score is an upper limit for the speed of the cursor. */
     @Benchmark
     @OperationsPerInvocation(MEBIBYTES)
     public long sumOfLongs() {
         return segment.addLongs();
     }
 
-    /** Only computes checksums. This is an upper limit for the speed. */
+    /** Only computes checksums. The score is an upper limit for the speed of the cursor. */
     @Benchmark
     @OperationsPerInvocation(MEBIBYTES)
     public long checksums() {

@@ -24,8 +24,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Time to open a log, by its length. Opening reads and checks the whole log. For comparison, a loop reads the same files and computes a
- * checksum for each entry. All data is in the page cache.
+ * Time to open a log, for several lengths of the log. Opening reads and checks the whole log. For comparison, a loop reads the same files
+ * and computes a checksum for each entry. All data is in the page cache.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -71,7 +71,7 @@ public class LogRecoveryBenchmark {
         bench.close();
     }
 
-    /** Opens the log like a starting node. */
+    /** Opens the log as a node does at its start. */
     @Benchmark
     public long open() {
         bench.openLog();

@@ -14,7 +14,7 @@ public final class PathOrder {
 
     private static final Pattern STEADY_NAME = Pattern.compile(STEADY);
 
-    /** The classes in display order. Also lists methods that are not shown with their class. */
+    /** The classes in display order. The list also contains methods that are shown apart from their class. */
     private static final List<String> PLACES = List.of(
             "RingBenchmark",
             "ProposeCommitBenchmark",

@@ -21,8 +21,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * A leader encodes and seals an AppendEntries message, and a follower checks and decodes it. Between the two there is only a copy. The
- * follower already has the entries.
+ * A leader encodes an AppendEntries message and adds its checksum. A follower checks and decodes the message. The transport between them is
+ * only a copy in memory. The follower already has the entries.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -70,7 +70,7 @@ public class PeerMessageBenchmark {
         received.close();
     }
 
-    /** Sends a message. Without entries, it only requests an answer. */
+    /** Sends a message. A message without entries only requests an answer. */
     @Benchmark
     public long appendRequest() {
         final long taken = publisher.sendAppendRequest(FOLLOWER, 1, 0, 0, 1, batch, 0, 0);

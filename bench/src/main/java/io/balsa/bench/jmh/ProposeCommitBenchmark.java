@@ -12,11 +12,13 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Replicates an entry between the cores of a cluster on one thread, from the proposal to the commit on all of them. The score is per entry
- * and includes the work of all replicas. {@link WholeClusterBenchmark} uses complete nodes.
+ * Replicates an entry between the consensus cores of a cluster, which all run on one thread. The time counts from the proposal until all
+ * cores have committed the entry. The score is per entry and includes the work of all replicas. {@link WholeClusterBenchmark} uses complete
+ * nodes.
  *
  * <p>With 0 payload bytes, only the consensus cores run. They handle only indexes and terms. Otherwise each replica also stores the bytes.
- * The leader frames and seals each entry, and the followers check and copy it, like the log and the network do.
+ * The leader writes a frame with a checksum for each entry, and the followers check and copy the frame. In a real node, the log and the
+ * network do the same.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Computes the commit index of a simple and a joint membership. The positions of the voters differ in each call. */
+/** Computes the commit index of a simple and a joint membership. The voters' positions (their last stored indexes) differ in each call. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

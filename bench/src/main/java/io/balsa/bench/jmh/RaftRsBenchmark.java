@@ -110,8 +110,8 @@ public class RaftRsBenchmark {
     }
 
     /**
-     * {@code RawNode::new}: creates a node, its settings and an empty storage. In raft-rs, it wraps a node to collect its pending work;
-     * {@link Raft#drain} does this here.
+     * {@code RawNode::new}: creates a node, its settings and an empty storage. In raft-rs, a {@code RawNode} wraps a node and collects its
+     * pending work. In Balsa, {@link Raft#drain} collects that work.
      */
     @Benchmark
     public Raft rawNodeNew() {

@@ -12,8 +12,8 @@ import org.openjdk.jmh.annotations.State;
 
 /**
  * Proposes entries to a leader without followers. {@link #leaderPropose} corresponds to raft-rs's {@code leader_propose}: the core handles
- * the entry, and its bytes are passed on without a copy. {@link #leaderCommit} also includes the next steps up to the commit, and copies
- * the bytes into a log.
+ * the entry, and its bytes are passed on without a copy. {@link #leaderCommit} also runs the next steps up to the commit, and copies the
+ * bytes into a log.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -38,7 +38,7 @@ public class RaftRsProposeBenchmark {
         value = new byte[bytes];
     }
 
-    /** Proposes an entry. Sometimes it also commits all proposed entries, which is included in the score. */
+    /** Proposes an entry. At regular intervals, this method also commits all proposed entries. The score includes that work. */
     @Benchmark
     public long leaderPropose() {
         final long index = group.propose(1);

@@ -10,9 +10,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Counterpart of raft-rs's {@code RawNode::ready}, which collects the pending work for 100 entries that the only member of a group has
- * appended and committed. Here, {@link io.balsa.consensus.Raft#drain} does this. The score also includes the steps before: proposing the
- * entries, the first drain, and the acknowledged write. Balsa has no queue of messages, so raft-rs's messages have no counterpart.
+ * Counterpart of raft-rs's {@code RawNode::ready}. That benchmark collects the pending work after the only member of a group has appended
+ * and committed 100 entries. In Balsa, {@link io.balsa.consensus.Raft#drain} collects the work. The score also includes the earlier steps:
+ * proposing the entries, the first drain, and the acknowledgement of the write. Balsa has no queue of messages, so raft-rs's messages have
+ * no counterpart.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -10,7 +10,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** A round of ReadIndex between the cores of a cluster on one thread. The reads are requested together and confirmed by one heartbeat. */
+/**
+ * A round of ReadIndex between the consensus cores of a cluster, which all run on one thread. The reads are requested together and
+ * confirmed by one heartbeat.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -14,9 +14,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Sends requests to the leader of a cluster of complete nodes on one thread: queries in each {@link ReadMode}, and durable writes for
- * comparison. As in {@link WholeClusterBenchmark}, the score includes everything except the sockets. So it is the work of all nodes, and not
- * the time that messages take in a network.
+ * Sends requests to the leader of a cluster of complete nodes, which all run on one thread. The requests are queries in each
+ * {@link ReadMode}, and durable writes for comparison. As in {@link WholeClusterBenchmark}, the score includes everything except the
+ * sockets. So the score shows the work of all nodes, and not the time that messages take in a network.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -35,7 +35,7 @@ public class ReadModeBenchmark {
     }
 
     private static final int PAYLOAD_BYTES = 16;
-    /** Value of the maximum age that selects a lease read in the protocol. */
+    /** In the protocol, this special value of a query's maximum age selects a lease read. */
     private static final long BY_LEASE = -1;
 
     /** The kind of request to send. */

@@ -15,7 +15,7 @@ import org.openjdk.jmh.annotations.State;
  * Cost of one entry, from its proposal until all members have committed it. The setups match benchmarks of other consensus libraries: one
  * thread does the work of all members, and copies the payload into each log.
  *
- * <p>There are no checksums, because those libraries have none in their core. {@link ProposeCommitBenchmark} includes them.
+ * <p>There are no checksums, because those libraries have none in their core. {@link ProposeCommitBenchmark} includes checksums.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

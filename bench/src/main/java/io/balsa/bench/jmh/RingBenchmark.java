@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Passes commands through the ring before consensus, and replies through the ring after it. One thread writes and reads in turns. */
+/** Passes commands through the ingress ring, and replies through the egress ring. One thread writes and reads in turns. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

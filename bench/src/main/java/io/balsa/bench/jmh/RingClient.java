@@ -59,12 +59,12 @@ final class RingClient implements ClientPort {
         }
     }
 
-    /** Sends the next command, unless the ring is full. It also acknowledges all answers received so far. */
+    /** Sends the next command, unless the ring is full. The command also acknowledges all answers received so far. */
     boolean offerCommand() {
         command.wrapAndApplyHeader(entry, 0, header)
                 .sessionId(answers.sessionId())
                 .sequence(sequence + 1)
-                // The first answer was for opening the session.
+                // Subtract 1, because the first answer was for opening the session.
                 .ackedSequence(answers.count() - 1);
         if (!ingress.offerCommand(CONNECTION, entry, 0, command.limit() + payloadBytes)) {
             return false;
@@ -78,7 +78,10 @@ final class RingClient implements ClientPort {
         return ingress.offerQuery(CONNECTION, 1, entry, 0, payloadBytes);
     }
 
-    /** Sends a query that may need no messages, unless the ring is full; see {@link IngressRing#offerRelaxedQuery}. */
+    /**
+     * Sends a query that the node may answer without asking other nodes, unless the ring is full. See
+     * {@link IngressRing#offerRelaxedQuery}.
+     */
     boolean offerRelaxedQuery(final long maxAgeNs) {
         entry.putLong(0, maxAgeNs, ByteOrder.LITTLE_ENDIAN);
         return ingress.offerRelaxedQuery(CONNECTION, 1, entry, 0, Long.BYTES + payloadBytes);

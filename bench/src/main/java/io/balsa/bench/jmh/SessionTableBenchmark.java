@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Cost of exactly-once semantics per command: finding its session, and storing its reply until the client acknowledges it. */
+/** Cost of exactly-once semantics per command: finding the session, and storing the reply until the client acknowledges it. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Complete nodes that one thread runs in turns: rings, consensus, log, transport and state machine. Time is simulated, so a slow machine
  * never causes an election.
  *
- * <p>Threading: one thread. After the first election, only snapshots allocate. They are needed to limit the size of the log.
+ * <p>Threading: one thread. After the first election, only snapshots allocate. The nodes need snapshots to limit the size of the log.
  */
 final class SteppedCluster implements AutoCloseable {
     /** Simulated time for one duty cycle of each node. A tick has 500 of these steps. */
@@ -31,8 +31,8 @@ final class SteppedCluster implements AutoCloseable {
     /** A minute of simulated time. */
     private static final int MAX_CYCLES = 3_000_000;
     /**
-     * Size of a log segment. It is small, so that the same memory is used again. The cost of new pages depends on other programs on the
-     * machine.
+     * Size of a log segment. It is small, so that the same memory is used again. New memory pages would add noise, because their cost
+     * depends on other programs on the machine.
      */
     private static final int SEGMENT_BYTES = 4 << 20;
     /** Bytes of log between two snapshots. */
@@ -55,7 +55,7 @@ final class SteppedCluster implements AutoCloseable {
     private long nowNs;
 
     /**
-     * Starts the nodes, waits for a leader, and opens a session there.
+     * Starts the nodes, waits for a leader, and opens a session on the leader.
      *
      * @param payloadBytes payload length of each command
      */

@@ -32,7 +32,7 @@ final class SteppedEnvironment implements Environment, Arrivals {
     private final int payloadBytes;
     private @Nullable RingClient port;
 
-    /** The network of all nodes. It is created when the first node knows the length of messages. */
+    /** The network of all nodes. It is created when the first node knows the maximum length of a message. */
     @FunctionalInterface
     interface NetworkSource {
         InProcessNetwork of(int maxMessageLength);
@@ -104,7 +104,7 @@ final class SteppedEnvironment implements Environment, Arrivals {
 
     @Override
     public void cancelWait() {
-        // As above.
+        // A stepped node never waits.
     }
 
     @Override
@@ -114,7 +114,7 @@ final class SteppedEnvironment implements Environment, Arrivals {
 
     @Override
     public void wakeUp() {
-        // As above.
+        // A stepped node never waits.
     }
 
     @Override

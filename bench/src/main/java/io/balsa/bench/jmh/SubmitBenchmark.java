@@ -17,7 +17,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Sends commands to a node of this process, either through memory or through a socket, and keeps a fixed number of them unanswered. The
+ * Sends commands to a node of this process, either through memory or through a socket, and keeps a fixed number of them outstanding. The
  * client and the node are the same in both cases. So the ratio of the scores shows the cost of the socket.
  *
  * <p>The cluster has one node, and its log is in memory if the system supports this. So neither a network nor a disk hides the difference.
@@ -32,7 +32,7 @@ public class SubmitBenchmark {
     @Param
     public ClientWay way;
 
-    /** Commands that are unanswered at a time. */
+    /** Number of commands that wait for their answer at the same time. */
     @Param({"1", "256"})
     public int outstanding;
 
@@ -61,7 +61,7 @@ public class SubmitBenchmark {
         cluster.close();
     }
 
-    /** Sends a command. If too many are unanswered, it first waits for an answer. */
+    /** Sends a command. If too many commands are outstanding, this method first waits for an answer. */
     @Benchmark
     public long submit() {
         while (client.outstandingCommands() >= outstanding) {

@@ -14,8 +14,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Makes a batch of entries durable: appends them, writes them with one call, and syncs. The score is mostly the cost of the disk of {@code
- * java.io.tmpdir}. {@code scripts/bench log} compares it with a minimal loop.
+ * Makes a batch of entries durable: appends them, writes them with one call, and syncs. The score is mostly the cost of the disk of
+ * {@code java.io.tmpdir}. {@code scripts/bench log} compares this work with a minimal loop.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -31,7 +31,7 @@ final class ThreadedCluster implements AutoCloseable {
 
     private static final int FIRST_PORT = 17_600;
     private static final int SEGMENT_BYTES = 4 << 20;
-    /** The minimum memory for the events of all sessions, so that the nodes soon use the same memory again. */
+    /** Memory for the events of all sessions. It is as small as possible, so that the nodes soon reuse the same memory. */
     private static final int SESSION_BYTES = MOST_CLIENTS * Events.MAX_LENGTH;
 
     private static final String HOST = "127.0.0.1";
@@ -75,7 +75,7 @@ final class ThreadedCluster implements AutoCloseable {
         }
     }
 
-    /** Returns the settings of a client, which the caller may change. */
+    /** Returns the settings of a client. The caller may change them. */
     ClientConfig.Builder clientConfig(final ClientWay way) {
         final ClientConfig.Builder config = ClientConfig.builder();
         if (way == ClientWay.MEMORY) {

@@ -23,8 +23,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Cost of a timer on one replica, by the number of pending timers. In each millisecond of replicated time, 1,000 timers are used in one of
- * the ways of {@link Use}. The score is for one of them.
+ * Cost of a timer on one replica, for several numbers of pending timers. In each millisecond of replicated time, the benchmark uses 1,000
+ * timers. {@link Use} says what happens to them. The score is for one timer.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -32,13 +32,16 @@ import org.openjdk.jmh.annotations.State;
 public class TimerBenchmark {
     /** What happens to the timers. */
     public enum Use {
-        /** A command starts them with new ids from a counter, and a later command cancels them, as with the time-outs of requests. */
+        /**
+         * A command starts timers with new ids from a counter, and a later command cancels them. This is typical for the time-outs of
+         * requests.
+         */
         CANCEL,
-        /** A command starts them with new ids from a counter, and they expire, as with delayed jobs. */
+        /** A command starts timers with new ids from a counter, and the timers expire. This is typical for delayed jobs. */
         DELAY,
-        /** They expire, and the state machine starts them again. Their ids are far apart. */
+        /** The timers expire, and the state machine starts them again. Their ids are far apart. */
         EXPIRE,
-        /** A command gives them a later time, as when leases are renewed. Their ids are far apart. */
+        /** A command gives the timers a later expiry time, as when leases are renewed. Their ids are far apart. */
         RENEW
     }
 
@@ -92,9 +95,12 @@ public class TimerBenchmark {
         }
     }
 
-    /** The first command starts all timers. */
+    /** A state machine that uses timers. The first command starts all timers. */
     private static final class TimerLoad implements TimedStateMachine {
-        /** Distance between two timers that are renewed one after the other. It is a prime number, so all timers get their turn. */
+        /**
+         * Difference between the ids of two timers that are renewed one after the other. It is a prime number, so all timers get their
+         * turn.
+         */
         private static final int STRIDE = 618_031;
 
         private final Use use;

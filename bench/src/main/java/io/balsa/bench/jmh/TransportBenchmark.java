@@ -13,8 +13,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Sends an AppendEntries message and its answer between two transports on one thread, either through a ring in this process or over
- * loopback TCP. Both ends only count frames. So the score is the cost of encoding, sealing and transferring.
+ * Sends an AppendEntries message and its answer between two transports on one thread. The messages travel either through a ring in this
+ * process or over loopback TCP. Both ends only count frames. So the score is the cost of encoding the messages, computing their checksums
+ * and transferring them.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

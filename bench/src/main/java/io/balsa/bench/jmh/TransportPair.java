@@ -26,7 +26,7 @@ import org.agrona.concurrent.NanoClock;
 /**
  * Two nodes without consensus cores, connected within this process or over the loopback network.
  *
- * <p>Threading: one thread steps both.
+ * <p>Threading: one thread runs both nodes.
  */
 final class TransportPair implements AutoCloseable {
     private static final int LEADER = 1;
@@ -49,8 +49,8 @@ final class TransportPair implements AutoCloseable {
     private final PeerPublisher replies;
 
     /**
-     * The time that the transports see. It stops advancing once they are connected, because a comparison pauses this process. After a long
-     * pause, the transports would close the silent connection and lose a message.
+     * The time that the transports see. This time stops when the transports are connected. The reason is that a comparison pauses this
+     * process. With the real time, the transports would close the silent connection after a long pause, and lose a message.
      */
     private long nowNs;
 
@@ -157,7 +157,7 @@ final class TransportPair implements AutoCloseable {
 
         @Override
         public void onPeerConnected(final int peerId) {
-            // The transport reports this itself.
+            // Nothing to do: the constructor asks the transport whether it is connected.
         }
 
         @Override

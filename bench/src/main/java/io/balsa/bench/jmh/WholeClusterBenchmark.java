@@ -13,9 +13,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Sends a batch of commands through a cluster of complete nodes on one thread, from the leader's ring until all commands are applied and
- * answered. The score includes every stage of a write, except the sockets. So it shows each added copy, sync or sleep. {@link
- * TransportBenchmark} measures the sockets between nodes.
+ * Sends a batch of commands through a cluster of complete nodes on one thread. The time counts from the leader's ingress ring until all
+ * commands are applied and answered. The score includes every stage of a write, except the sockets. So every additional copy, sync or sleep
+ * changes the score. {@link TransportBenchmark} measures the sockets between nodes.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -33,7 +33,10 @@ public class WholeClusterBenchmark {
     @Param({"1", "16", "256"})
     public int batch;
 
-    /** Complete nodes run a lot of code. Compiling it takes longer than the unmeasured iterations of a comparison. */
+    /**
+     * Length of an additional warm-up. Complete nodes run a lot of code, and compiling that code takes longer than the warm-up iterations
+     * of a comparison.
+     */
     private static final long WARM_UP_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private SteppedCluster cluster;

@@ -24,8 +24,8 @@ import org.openjdk.jmh.annotations.TearDown;
 /**
  * Compares ways to make the next bytes of a preallocated file durable, for several numbers of bytes. {@link io.balsa.log} uses {@link Way#WRITE}.
  *
- * <p>The file is in the temporary directory, {@code -Djava.io.tmpdir}. It is written completely in advance, so that no block is allocated
- * and the size does not change. At the end of the file, writing continues at its start.
+ * <p>The file is in the temporary directory, {@code -Djava.io.tmpdir}. The setup writes the whole file once. So later writes allocate no block
+ * and do not change the file's size. At the end of the file, writing continues at its start.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SampleTime)
@@ -43,7 +43,7 @@ public class WriteWayBenchmark {
         WRITE,
         /** {@code pwrite} without the page cache, in whole blocks of the file system, and {@code fdatasync}. */
         DIRECT,
-        /** The same with {@code O_DSYNC}, which combines both calls. */
+        /** Like {@code DIRECT}, but with {@code O_DSYNC}, which writes and syncs in one call. */
         DIRECT_DSYNC
     }
 

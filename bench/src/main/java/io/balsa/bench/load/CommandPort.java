@@ -3,7 +3,7 @@ package io.balsa.bench.load;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends commands for a load generator. It is a client of the cluster and knows the format of its commands.
+ * Sends commands for a load generator. A port is a client of the cluster and knows the format of its commands.
  *
  * <p>Threading: one thread calls all methods except {@link #wakeup}.
  */

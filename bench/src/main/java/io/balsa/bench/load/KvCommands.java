@@ -6,8 +6,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes commands of one size for the key-value store. They are either puts over a fixed set of keys, or appends that each have their own
- * key.
+ * Encodes commands of one size for the key-value store. The commands are either puts to a fixed set of keys, or appends with a new key for
+ * each command.
  *
  * <p>A key is a prefix and ten digits. The bytes are prepared once. For each command, only the digits and the first bytes of the value
  * change. Threading: one thread. Ownership: the buffer is borrowed until the next {@link #encode}.
@@ -58,7 +58,7 @@ public final class KvCommands {
         return new KvCommands(KvRequestLayout.APPEND, prefix, commandBytes, Integer.MAX_VALUE);
     }
 
-    /** Encodes the command with this number, from 0. */
+    /** Encodes the command with this number. Numbers start at 0. */
     public void encode(final long number) {
         long rest = number % keys;
         for (int i = KEY_DIGITS - 1; i >= 0; i--) {

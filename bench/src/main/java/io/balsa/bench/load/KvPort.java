@@ -21,7 +21,10 @@ public final class KvPort implements CommandPort, ReplyHandler, AutoCloseable {
     private final PipelinedClient client;
     private KvCommands commands;
     private @Nullable AnswerHandler handler;
-    /** Subtracted from a sequence number to get the load's tag. The result is negative for commands of an earlier load. */
+    /**
+     * The sequence number of the load's first command. A command's tag is its sequence number minus this value. For commands of an earlier
+     * load, the difference is negative.
+     */
     private long firstSequence;
 
     private boolean isFirst = true;

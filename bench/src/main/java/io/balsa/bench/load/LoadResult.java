@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param refused commands of the whole load that were answered with a failure
  * @param firstRefusal the first of these failures
  * @param response latency from the intended time of sending
- * @param service latency from the actual time of sending; the same track in a closed loop
+ * @param service latency from the actual time of sending; in a closed loop, the same object as {@code response}
  */
 public record LoadResult(
         long intended,

@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends commands at fixed times, no matter how fast the answers arrive.
  *
- * <p>A command may be sent late, because the port accepts no more or because this thread was not running. Its response time still counts
- * from the time at which it was due. The service time counts from the time at which it was sent. The difference is waiting time that a
- * closed loop would hide.
+ * <p>A command may be sent late, because the port accepts no more commands, or because this thread was not running. The command's response
+ * time still counts from the time at which it was due. The service time counts from the time at which it was sent. The difference is
+ * waiting time that a closed loop would hide.
  *
  * <p>Threading: {@link #run} on one thread; any thread may call {@link #completed}. Nothing is allocated while it runs.
  */
 public final class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler {
     private static final long MAX_WAIT_NS = 10_000_000;
-    /** Highest number of commands to send before answers are processed, even if the loop is behind its schedule. */
+    /** The loop sends at most this many commands before it processes answers, even if it is behind its schedule. */
     private static final int SEND_BATCH = 64;
 
     private final CommandPort port;
@@ -86,7 +86,7 @@ public final class OpenLoop implements LoadGenerator, CommandPort.AnswerHandler 
         return nextDueNs < window.endNs();
     }
 
-    /** Sends the commands that are due. Returns false if the port accepts no more for now. */
+    /** Sends the commands that are due. Returns false if the port accepts no more commands for now. */
     private boolean sendDue(final long fromNs) {
         long nowNs = fromNs;
         for (int sent = 0; sent < SEND_BATCH && isMoreToSend() && nextDueNs <= nowNs; sent++) {

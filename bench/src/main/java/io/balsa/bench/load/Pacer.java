@@ -10,8 +10,8 @@ import java.util.concurrent.locks.LockSupport;
  *
  * <p>A selector waits for whole milliseconds, which is too coarse for a schedule in microseconds. A generator that spins until the next
  * command is due would take a core away from the cluster. So the generator blocks in its selector, where an answer wakes it immediately.
- * This thread sleeps until the next command is due, and then wakes the generator. Above 20,000 commands per second, one wake-up sends
- * several commands together.
+ * The pacer's thread sleeps until the next command is due, and then wakes the generator. Above 20,000 commands per second, the generator
+ * sends several commands after each wake-up.
  *
  * <p>Threading: runs on its own thread, which {@link #close} stops.
  */
@@ -24,7 +24,7 @@ public final class Pacer implements AutoCloseable {
     private volatile boolean running = true;
 
     /**
-     * Starts waking.
+     * Starts the thread that wakes the loop.
      *
      * @param startNs when the load begins, on the monotonic clock
      * @param arrivals schedule of the loop to wake
@@ -51,8 +51,8 @@ public final class Pacer implements AutoCloseable {
     }
 
     /**
-     * Asks Linux not to delay this thread's timers. By default, Linux delays them by up to 50 us to save wake-ups. If this request is
-     * impossible, the schedule is less exact. The latencies then include the delay, because they count from the due time.
+     * Asks Linux not to delay this thread's timers. By default, Linux delays them by up to 50 us to save wake-ups. If this request fails,
+     * the schedule is less exact. The latencies then include the delay, because they count from the due time.
      */
     private static void askForPreciseTimers() {
         try {

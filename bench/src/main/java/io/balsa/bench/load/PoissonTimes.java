@@ -9,7 +9,7 @@ final class PoissonTimes implements ArrivalTimes {
     private final long startNs;
     private final double meanGapNs;
     private final SplittableRandom random;
-    /** The next time, not rounded. Rounding each gap would change the rate. */
+    /** The time of the next command since the start, without rounding. Rounding each gap would change the rate. */
     private double sinceStartNs;
 
     PoissonTimes(final long startNs, final int ratePerSecond, final long seed) {

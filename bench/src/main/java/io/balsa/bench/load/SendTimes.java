@@ -33,7 +33,7 @@ final class SendTimes {
         outstanding++;
     }
 
-    /** Returns when a command was due. The command must be outstanding or the last one removed. */
+    /** Returns when a command was due. The command must be outstanding, or be the command that was removed last. */
     long dueNs(final long tag) {
         return dueNs[(int) tag & MASK];
     }

@@ -1,8 +1,8 @@
 package io.balsa.bench.load;
 
 /**
- * The times at which to wake a load generator, so that it sends on time. It is woken for each command that is due, but at most once per
- * period. Commands that are due within one period are sent together at its end.
+ * The times at which to wake a load generator, so that it sends on time. The generator is woken for each command that is due, but at most
+ * once per period. Commands that are due within one period are sent together at its end.
  *
  * <p>Threading: one thread.
  */
@@ -24,7 +24,7 @@ final class WakeTimes {
         return wakeNs;
     }
 
-    /** Records that the generator was woken. It then sends every command that is due. */
+    /** Records that the generator was woken. The generator then sends every command that is due. */
     void onWoken(final long nowNs) {
         while (dueNs <= nowNs) {
             dueNs = arrivals.nextNs();

@@ -5,12 +5,12 @@
  * shows the highest throughput of a cluster. It measures the latency that callers see if they wait for each answer.
  *
  * <p>An {@link io.balsa.bench.load.OpenLoop} sends commands at fixed times, whether or not earlier ones were answered. Independent users
- * behave like this. The gaps are equal or random ({@link io.balsa.bench.load.Arrivals}). A command's latency counts from the time at which
- * it should have been sent. So a stall of the cluster or of the generator is included in the latency of every command that it delayed. If
- * the cluster does not keep the rate, the load fails, because its percentiles would be meaningless.
+ * behave like this. The gaps between commands are equal or random ({@link io.balsa.bench.load.Arrivals}). A command's latency counts from
+ * the time at which it should have been sent. So a stall of the cluster or of the generator is included in the latency of every command
+ * that it delayed. If the cluster cannot keep up with the rate, the load fails, because the percentiles would be meaningless.
  *
- * <p>Both send through a {@link io.balsa.bench.load.CommandPort}, on one thread that blocks while it waits. On a machine with few cores, a
- * spinning generator would take processor time away from the nodes.
+ * <p>Both loops send through a {@link io.balsa.bench.load.CommandPort}, on one thread that blocks while it waits. On a machine with few
+ * cores, a spinning generator would take processor time away from the nodes.
  */
 @NullMarked
 package io.balsa.bench.load;

@@ -11,13 +11,17 @@ import java.nio.file.StandardOpenOption;
  */
 final class BareFile implements AutoCloseable {
     private static final int FILE_BYTES = LogConfig.DEFAULT_SEGMENT_BYTES;
-    /** Files are created in blocks of this size, like the log's own files, because the kernel stores them in such units. */
+    /**
+     * The file is first written in blocks of this size, like the log's own files. The size matters, because the kernel caches a file in the
+     * units in which it was written.
+     */
     private static final int LAYING_BYTES = 16 * 1024;
 
     private final TemporaryFolder folder = new TemporaryFolder("balsa-bench-bare-");
     private final FileChannel channel;
     /**
-     * Source buffer. The loop moves through it like the log through its append buffer, so that the bytes are not always in the L1 cache.
+     * Source buffer. The loop moves through this buffer, as the log moves through its append buffer. So the bytes are not always in the L1
+     * cache.
      */
     private final ByteBuffer source = ByteBuffer.allocateDirect(LogConfig.DEFAULT_BUFFER_BYTES);
 

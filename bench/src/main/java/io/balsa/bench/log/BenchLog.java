@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A log with entries of one size, in a temporary directory. {@code -Djava.io.tmpdir} selects the directory, and so the disk to measure.
+ * A log with entries of one size, in a temporary directory. {@code -Djava.io.tmpdir} selects the directory, and therefore the disk to
+ * measure.
  *
  * <p>Threading: one owner.
  */
@@ -63,7 +64,7 @@ public final class BenchLog implements AutoCloseable {
         log.compactPrefix(log.lastIndex() + 1);
     }
 
-    /** Appends entries until the log has this number of segments. The last one contains a single entry. */
+    /** Appends entries until the log has this number of full segments. One more segment follows them, and contains a single entry. */
     public void fillSegments(final int count) {
         while (log.usage().segments() <= count) {
             append();
@@ -91,7 +92,7 @@ public final class BenchLog implements AutoCloseable {
         return directory.openHardState();
     }
 
-    /** Closes the log, but keeps its files for {@link #openLog} until {@link #close}. */
+    /** Closes the log, but keeps its files. {@link #openLog} can open them again, and {@link #close} deletes them. */
     public void closeLog() {
         log.close();
     }

@@ -13,8 +13,8 @@ import java.util.function.LongSupplier;
 import java.util.zip.CRC32C;
 
 /**
- * Compares reading a segment through a cursor, which checks every entry, with loops that do not parse it. One loop adds up the same mapped
- * memory, eight bytes at a time. The other computes a CRC32C for each entry.
+ * Reads a segment through a cursor, which checks every entry. Compares the speed with two loops that do not parse the segment. One loop
+ * adds up the same mapped memory, eight bytes at a time. The other loop computes a CRC32C for each entry.
  */
 public final class ReadComparison implements AutoCloseable {
     private static final int ROUNDS = 40;
@@ -93,7 +93,7 @@ public final class ReadComparison implements AutoCloseable {
         return sum;
     }
 
-    /** Computes a CRC32C for every entry of the segment, without its checksum field, and does not compare it. */
+    /** Computes a CRC32C for every entry of the segment, without the entry's checksum field. The result is not compared with that field. */
     public long makeChecksums() {
         long sum = 0;
         for (int i = 1; i <= entries; i++) {

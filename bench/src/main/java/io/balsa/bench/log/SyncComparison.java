@@ -9,13 +9,14 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Measures how much time the log adds to a sync, and how much of the disk's speed it uses if many writers wait. It is compared with a
- * minimal loop of {@code pwrite} and {@code fdatasync} on a preallocated file on the same disk.
+ * Measures how much time the log adds to a sync. Also measures how much of the disk's speed the log uses when many writers wait. The log is
+ * compared with a minimal loop of {@code pwrite} and {@code fdatasync} on a preallocated file on the same disk.
  *
- * <p>With many writers, each turn fills one segment. So each turn starts one segment and creates the next one. The time counts from the end
- * of the first sync to the end of the last. The minimal loop then writes the same number of bytes with each sync. Writers run in one of two
- * patterns. In the overlapping pattern, half of the writers append while the other half wait for their sync. In the simultaneous pattern,
- * all writers append after each sync, and the disk is idle meanwhile.
+ * <p>The log and the loop take turns. With many writers, each turn of the log fills one segment. So in each turn, the log starts one
+ * segment and creates the next one. The time counts from the end of the first sync to the end of the last sync. The minimal loop then
+ * repeats these syncs, each with the same number of bytes. Writers run in one of two patterns. In the overlapping pattern, half of the
+ * writers append while the other half wait for their sync. In the simultaneous pattern, all writers append after each sync, and the disk is
+ * idle meanwhile.
  */
 public final class SyncComparison {
     private static final int ROUNDS = 20;
@@ -79,7 +80,7 @@ public final class SyncComparison {
         }
     }
 
-    /** Compares with this number of sync threads. */
+    /** Runs the comparison with the given number of sync threads. */
     private void run(final String setting, final int threads, final BareFile bare) throws IOException {
         try (BenchLog bench = new BenchLog(payloadLength);
                 WaitingWriters writers = new WaitingWriters(bench, threads, SYNCS_PER_TURN)) {

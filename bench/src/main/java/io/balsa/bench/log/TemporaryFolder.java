@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A temporary directory on the disk that benchmarks measure, {@code -Djava.io.tmpdir}. Its owner deletes it; if the JVM is interrupted, a
- * shutdown hook deletes it.
+ * A temporary directory on the disk that benchmarks measure, {@code -Djava.io.tmpdir}. The owner deletes the directory. If the JVM is
+ * interrupted, a shutdown hook deletes it.
  *
  * <p>Threading: one owner.
  */
@@ -36,7 +36,7 @@ public final class TemporaryFolder implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** Creates a directory in memory, if the system supports this. It is for benchmarks that no device should affect. */
+    /** Creates a directory in memory, if the system supports this. Use it for benchmarks that must not depend on the speed of a disk. */
     public static TemporaryFolder inMemory(final String name) throws IOException {
         return Files.isWritable(MEMORY)
                 ? new TemporaryFolder(Files.createTempDirectory(MEMORY, name))

@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /** Runs a minimal loop and the log in turns, and compares the cost of each turn. Threading: one owner. */
 final class Turns {
-    /** Length of the warm-up. In this second, the JVM compiles the hot code, as it does soon after a node starts. */
+    /** Length of the warm-up. During the warm-up, the JVM compiles the hot code, as it does soon after a node starts. */
     private static final long WARMUP_NS = 1_000_000_000L;
 
     private final double[] bare;
@@ -26,7 +26,7 @@ final class Turns {
         double run() throws IOException;
     }
 
-    /** Runs the comparison. The log runs first in each pair of turns, so that the minimal loop can do the same work. */
+    /** Runs the comparison. The log runs first in each pair of turns, so that the minimal loop can repeat the work that the log did. */
     static Turns run(final int rounds, final Turn log, final Turn bare) throws IOException {
         final long warmupStartNs = System.nanoTime();
         while (System.nanoTime() - warmupStartNs < WARMUP_NS) {
@@ -49,7 +49,7 @@ final class Turns {
         return sorted[(int) Math.round((sorted.length - 1) * quantile)];
     }
 
-    /** Returns the median cost of both, and the median and interquartile range of their ratios. */
+    /** Returns the median costs of the loop and of the log, and the median and interquartile range of their ratios. */
     String report(final String what, final String unit) {
         return String.format(
                 Locale.ROOT,

@@ -14,8 +14,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Simulates writers that each wait until their entry is durable, and then append the next one. The threads are the same as in a node: one
- * thread appends for all writers, the sync agent's threads sync, and another thread creates the next segment.
+ * Simulates writers that each wait until their entry is durable, and then append the next one. The threads are the same as in a node. One
+ * thread appends for all writers. The sync agent's threads sync the log. Another thread creates the next segment.
  *
  * <p>Threading: one owner, the appender.
  */
@@ -28,8 +28,8 @@ final class WaitingWriters implements AutoCloseable {
     private final Thread appender = Thread.currentThread();
 
     /**
-     * End times of the syncs of a call of {@link #write}, and the last entry that each one made durable. The sync threads write them, one
-     * at a time.
+     * For each sync during a call of {@link #write}: its end time, and the last entry that it made durable. The sync threads write these
+     * arrays, one thread at a time.
      */
     private final long[] endsNs;
 
@@ -59,8 +59,8 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Starts the thread of an agent. The sync agent stores errors and never throws them. Other errors make the log fail, and therefore the
-     * next sync.
+     * Starts the thread of an agent. The sync agent stores errors and never throws them. An error of the segment agent makes the log fail,
+     * so the next sync reports it.
      */
     private void start(final Agent work, final IdleStrategy idleStrategy) {
         final AgentRunner runner = new AgentRunner(idleStrategy, error -> {}, null, work);
@@ -74,7 +74,7 @@ final class WaitingWriters implements AutoCloseable {
             endsNs[sync] = System.nanoTime();
             lastIndexes[sync] = agent.completedSequence();
         }
-        // Update the count first. A writer that sees its entry as durable must also see the sync.
+        // Update the count first. A writer that sees its entry as durable must also see the new count of syncs.
         syncs = syncsBefore + sync + 1;
         durableIndex = agent.completedSequence();
         LockSupport.unpark(appender);
@@ -84,9 +84,9 @@ final class WaitingWriters implements AutoCloseable {
     /**
      * Runs the writers until a number of syncs has ended, and returns when no writer waits any more.
      *
-     * @param first number of writers in the first group, which is also the most that append at once. The first sync covers their entries.
-     *     The other writers append during that sync, and the second sync covers them. The groups then take turns. If there is only one
-     *     group, all writers append after each sync, and the disk is idle meanwhile
+     * @param first number of writers in the first group. This is also the highest number of writers that append at once. The first sync
+     *     covers their entries. The other writers append during that sync, and the second sync covers their entries. The groups then take
+     *     turns. If there is only one group, all writers append after each sync, and the disk is idle meanwhile
      */
     void write(final int writers, final int first, final int syncCount) throws IOException {
         syncsBefore = syncs;
@@ -106,16 +106,16 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Returns whether a sync of this call is still running. A later sync may finish earlier, but each one belongs to the call in which it
-     * started.
+     * Returns whether a sync of the current call of {@code write} is still running. Syncs may finish out of order, but each sync belongs to
+     * the call in which it started.
      */
     private boolean isSyncing() {
         return agent.syncStartNs() != 0 || agent.syncCount() != syncs;
     }
 
     /**
-     * Waits until a sync thread has started on the entries of waiting writers. The writers that got the latest answers append again only
-     * after that, as in a node.
+     * Waits until a sync thread has started to sync the entries of the waiting writers. The writers that got the latest answers append
+     * again only after that, as in a node.
      */
     private void letNextSyncBegin() {
         while (agent.isDue()) {
@@ -142,14 +142,14 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Returns the number of entries that a sync of the last {@link #write} made durable; 0 if a later sync finished earlier. Syncs count
-     * from 0, and the first one is not allowed here.
+     * Returns the number of entries that a given sync of the last {@link #write} made durable. The result is 0 if a later sync finished
+     * earlier. Syncs count from 0, and the argument must be at least 1.
      */
     int entriesOf(final int sync) {
         return (int) (lastIndexes[sync] - lastIndexes[sync - 1]);
     }
 
-    /** Returns the time from the end of the first sync of the last {@link #write} to the end of another sync. */
+    /** Returns the time from the end of the first sync of the last {@link #write} to the end of the given sync. */
     long nsUntil(final int sync) {
         return endsNs[sync] - endsNs[0];
     }

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Temporary folders for the trials of one run: one on the measured disk for data, and one in memory for buffers that processes share. */
+/**
+ * Temporary folders for the trials of one run. One folder is on the measured disk, and holds the data. The other folder is in memory, and
+ * holds buffers that processes share.
+ */
 final class PeerFolders implements AutoCloseable {
     /** On Linux, files in this directory are in memory. */
     private static final Path MEMORY = Path.of("/dev/shm");
@@ -18,7 +21,7 @@ final class PeerFolders implements AutoCloseable {
      * Creates both folders.
      *
      * @param place directory for the data
-     * @throws IOException if one cannot be created
+     * @throws IOException if a folder cannot be created
      */
     PeerFolders(final Path place) throws IOException {
         data = NodeFolder.create(place);

@@ -24,7 +24,7 @@ public final class PeerModules {
 
     private static final String FOLDER = "peers";
 
-    /** File that the build of a module writes after its classes. */
+    /** A file that the build of a module writes after it has compiled the classes. */
     private static final String CLASS_PATH = "target/classpath.txt";
 
     /** Modules that are built together with an adapter. */
@@ -62,10 +62,10 @@ public final class PeerModules {
     }
 
     /**
-     * Returns the class path for measuring a system. Builds its module if necessary: the first time, or if a source is newer than the
-     * build.
+     * Returns the class path for measuring a system. Builds the system's module if it was never built, or if a source file is newer than
+     * the build.
      *
-     * @throws IOException if it cannot be built, with Maven's error
+     * @throws IOException if the module cannot be built; the message contains Maven's error
      */
     String classPath(final String system) throws IOException, InterruptedException {
         if (system.equals(BalsaSystem.NAME)) {

@@ -35,9 +35,9 @@ public final class PeersDirectory {
     /**
      * Creates the directory of a new run.
      *
-     * @param parent parent directory of all such runs; created if missing
-     * @param words last part of its name
-     * @throws IOException if it cannot be written
+     * @param parent parent directory of all comparisons with other systems; created if missing
+     * @param words last part of the directory's name
+     * @throws IOException if the directory cannot be created
      */
     public static PeersDirectory create(final Path parent, final Instant startedAt, final String words)
             throws IOException {
@@ -48,7 +48,7 @@ public final class PeersDirectory {
         return directory;
     }
 
-    /** Returns whether a directory contains such a run. */
+    /** Returns whether a directory contains the results of a comparison with other systems. */
     public static boolean isPeers(final Path path) {
         return Files.isRegularFile(path.resolve(RECORD));
     }

@@ -9,7 +9,7 @@ import java.util.List;
  * The plan of a run.
  *
  * @param systems names of the systems on the command line, Balsa first
- * @param durable whether every node syncs a command to its disk before it acknowledges it; otherwise all data is in memory
+ * @param durable whether every node syncs a command to its disk before it acknowledges the command; if false, all data is in memory
  * @param nodes number of nodes in each cluster
  * @param clients number of clients that share each load; each has its own connection
  * @param rounds number of rounds; every system runs once in each round
@@ -35,7 +35,7 @@ public record PeersPlan(
     /** Seconds to start a cluster, elect a leader and end a trial. */
     private static final double START_SECONDS = 6;
 
-    /** Approximate speed at which a system writes a log that it will recover. */
+    /** Approximate speed at which a system writes the log for a measurement of recovery. */
     private static final double MEGABYTES_PER_SECOND = 30;
 
     /** Approximate speed at which a system fills a store. */

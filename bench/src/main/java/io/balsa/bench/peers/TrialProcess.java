@@ -89,7 +89,7 @@ final class TrialProcess implements AutoCloseable {
         closed = true;
         final Process running = process;
         if (running != null) {
-            // Terminate the process normally, so that it kills its nodes first.
+            // Terminate the process normally, so that it can kill its nodes before it exits.
             running.destroy();
             running.onExit().join();
         }

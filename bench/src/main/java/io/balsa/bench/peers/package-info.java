@@ -1,5 +1,6 @@
 /**
- * Compares Balsa with other replicated systems, which take turns on one machine.
+ * Compares Balsa with other replicated systems, on one machine. The systems take turns. A <em>trial</em> starts and measures one system
+ * once.
  *
  * <pre>
  *   {@link io.balsa.bench.peers.PeersRun}          the rounds; each one starts and measures every system once

@@ -3,9 +3,10 @@ package io.balsa.bench.probe;
 import io.balsa.bench.stats.LatencyTrack;
 
 /**
- * Records how late a thread wakes up, if a wake-up is due once per millisecond.
+ * Records how late a thread wakes up. A wake-up is due once per millisecond.
  *
- * <p>The wake-ups are due at fixed times. So a long stall counts once for each wake-up that it delayed, each with its own delay.
+ * <p>The wake-ups are due at fixed times. So a long stall counts once for each wake-up that it delayed. Each of these wake-ups is recorded
+ * with its own delay.
  *
  * <p>Threading: one thread. Allocates nothing.
  */

@@ -4,7 +4,8 @@ import io.balsa.bench.stats.LatencyTrack;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Measures how late a sleeping thread of this JVM wakes up during a load. The machine or this JVM causes such delays, and not the cluster.
+ * Measures how late a sleeping thread of this JVM wakes up during a load. These delays come from the machine or from this JVM, and not from
+ * the cluster.
  *
  * <p>Threading: runs on its own thread until {@link #stop}. The recorded delays may be read afterwards.
  */
@@ -39,7 +40,7 @@ public final class HiccupWatch {
             LockSupport.parkNanos(recorder.nextNs() - nowNs);
             nowNs = System.nanoTime();
         }
-        // If a stall continues after the measured time, only the part before its end counts.
+        // If a stall continues after the measured time, only the part before the end of that time counts.
         recorder.onAwake(Math.min(nowNs, endNs));
     }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * A reading of Linux's counters of processor time. The difference between two readings shows how much time the machine did not get. Either
- * its host gave the time to others (steal), or a container had used up its quota.
+ * the host gave that time to other virtual machines (steal time), or a container had used up its quota.
  *
  * @param busy time in which processors were busy, in ticks
  * @param stolen time that the host of a virtual machine gave to others, in ticks
@@ -42,7 +42,7 @@ public record ProcessorTime(long busy, long stolen, long total, long throttledNs
      * Parses the kernel's text.
      *
      * @param statistics the counters, as in {@code /proc/stat}
-     * @param quota the counters of the quota, as in a control group's {@code cpu.stat}; empty without one
+     * @param quota the counters of the quota, as in a control group's {@code cpu.stat}; empty if there is no quota
      */
     static ProcessorTime parse(final String statistics, final String quota, final long atNs) {
         final String[] fields = statistics.lines().findFirst().orElse("").split(" +", -1);

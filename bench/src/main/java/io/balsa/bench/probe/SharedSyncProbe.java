@@ -15,11 +15,11 @@ import java.util.concurrent.Future;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures three simultaneous syncs of one disk, as the three nodes of a cluster on one machine request them.
+ * Measures three simultaneous syncs of one disk. The three nodes of a cluster on one machine sync in the same way.
  *
- * <p>Each round is one command. A leader and two followers start together, each with its own file, and the next round waits for all three.
- * A commit waits for the second fastest of the three. The second fastest sync can be found only within a round. So the probe stores every
- * round, and not only a distribution.
+ * <p>Each round simulates one command. A leader and two followers start their syncs together, each on its own file. The next round starts
+ * when all three syncs have ended. A commit waits for the second fastest sync of its round. To find that sync, the probe stores the times
+ * of every round, and not only a distribution.
  */
 public final class SharedSyncProbe {
     private static final int NODES = 3;
@@ -76,8 +76,8 @@ public final class SharedSyncProbe {
     }
 
     /**
-     * Returns the distribution of a commit's wait after the leader has received the command. The wait is the second fastest of the leader's
-     * own sync and the followers' round trips with their syncs.
+     * Returns the distribution of the time that a commit takes after the leader has received the command. Each round has three times: the
+     * leader's own sync, and for each follower a round trip plus its sync. The commit takes the second shortest of these times.
      *
      * @param peerRoundTripNs round trip between the leader and a follower
      */

@@ -12,8 +12,9 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether busy cores stall. To imitate nodes under load, one thread per core runs a busy loop, and another thread syncs the disk. An
- * idle machine does not show such stalls, because a host that limits processor time only stops programs that use a lot of processor time.
+ * Checks whether the machine pauses threads that keep the cores busy. To imitate nodes under load, one thread per core runs a busy loop,
+ * and another thread syncs the disk. An idle machine does not show these pauses (stalls). A host that limits processor time pauses only
+ * programs that use much of that time.
  */
 public final class StallProbe {
     /** Shortest pause that counts as a stall. Shorter pauses are normal, because threads share cores on every system. */
@@ -98,8 +99,8 @@ public final class StallProbe {
     }
 
     /**
-     * Returns whether events happen at the same phase of a period. To compare them, each time is treated as an angle, where one period is a
-     * full turn.
+     * Returns whether events happen at the same phase of a period. To compare the phases, the method treats each time as an angle. One
+     * period is a full circle.
      */
     static boolean isRegular(final long[] momentsNs) {
         double x = 0;

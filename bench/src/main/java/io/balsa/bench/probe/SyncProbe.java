@@ -10,7 +10,8 @@ import java.nio.file.StandardOpenOption;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures how long the disk needs to make 4 KiB durable, with a write into a preallocated file and {@code fdatasync}, like a log.
+ * Measures how long the disk needs to make 4 KiB durable. Like a log, the probe writes into a preallocated file and calls
+ * {@code fdatasync}.
  *
  * <p>The file is written once in advance, so that no block is allocated and the size does not change during the measurement. Threading: one
  * thread per probe.

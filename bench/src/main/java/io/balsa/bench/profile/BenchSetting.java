@@ -16,8 +16,8 @@ public enum BenchSetting {
     /** How long the idle machine is checked for late wake-ups of threads. */
     HICCUP_SECONDS("hiccup.seconds", Kind.SECONDS, "3"),
     /**
-     * Length of the warm-up before the first measurement. It uses the highest number of outstanding commands, so that the hot code gets
-     * compiled.
+     * Length of the warm-up before the first measurement. The warm-up uses the highest number of outstanding commands, so that the hot code
+     * gets compiled.
      */
     WARMUP_SECONDS("warmup.seconds", Kind.SECONDS, "12"),
     /** Bytes of each command, key and headers included. */
@@ -26,27 +26,33 @@ public enum BenchSetting {
     KEYS("keys", Kind.COUNT, "10000"),
     /** Length of an interval of the histogram log. */
     INTERVAL_MS("interval.ms", Kind.COUNT, "250"),
-    /** Numbers of outstanding commands, one closed loop each. */
+    /** Numbers of outstanding commands. The run measures one closed loop for each number. */
     CLOSED_OUTSTANDING("closed.outstanding", Kind.COUNTS, "1,16,256"),
     /** Unmeasured part of each closed loop. */
     CLOSED_WARMUP_SECONDS("closed.warmup.seconds", Kind.SECONDS, "2"),
     /** Measured part of each closed loop. */
     CLOSED_SECONDS("closed.seconds", Kind.SECONDS, "8"),
-    /** Rates per second, one open loop each. */
+    /** Rates per second. The run measures one open loop for each rate. */
     OPEN_RATES("open.rates", Kind.COUNTS, "1000,5000,10000,25000,50000"),
     /** Unmeasured part of each open loop. */
     OPEN_WARMUP_SECONDS("open.warmup.seconds", Kind.SECONDS, "1"),
     /** Measured part of each open loop. */
     OPEN_SECONDS("open.seconds", Kind.SECONDS, "8"),
-    /** Sampling interval of stage times: in each load, the leader records one command in this many. 0 turns recording off. */
+    /**
+     * How often the leader records the times of a command's stages during a load. For example, 4 means every fourth command. 0 turns
+     * recording off.
+     */
     STAGES_EVERY("stages.every", Kind.NUMBER, "4"),
     /** How the commands of an open loop are spread over time: evenly, or as independent users would send them. */
     OPEN_ARRIVALS("open.arrivals", Kind.ARRIVALS, "constant"),
     /** Seed of the gaps between poisson arrivals. The same seed gives the same gaps. */
     OPEN_SEED("open.seed", Kind.NUMBER, "1"),
-    /** Percentile of the response time for the knee, the highest rate that meets an objective. */
+    /** The percentile of the response time that the search for the knee checks. The knee is the highest rate that meets a latency objective. */
     KNEE_PERCENTILE("knee.percentile", Kind.PERCENTILE, "99"),
-    /** Highest allowed value of that percentile, in milliseconds. 0 or an empty value turns the search off. */
+    /**
+     * Highest allowed value of the response time at the percentile {@code knee.percentile}, in milliseconds. 0 or an empty value turns the
+     * search off.
+     */
     KNEE_OBJECTIVE_MS("knee.objective.ms", Kind.OBJECTIVE, "0"),
     /** First rate of the search, per second. */
     KNEE_FROM("knee.from", Kind.COUNT, "1000"),
@@ -69,7 +75,10 @@ public enum BenchSetting {
             "CodecBenchmark|LogAppendBenchmark.append|ProposeCommitBenchmark|QuorumBenchmark.committedIndex"),
     /** Fixed values for parameters of the benchmarks. Parameters that are not listed take all their values. */
     JMH_PARAMETERS("jmh.parameters", Kind.LISTS, "size=3; payloadBytes=256; payloadLength=256"),
-    /** Whether a benchmark that allocates fails the run. It is measured several times first, and then run under a profiler. */
+    /**
+     * Whether a benchmark that allocates fails the run. Before such a benchmark fails, it is measured again several times. Then it runs
+     * under a profiler.
+     */
     JMH_GATE("jmh.gate", Kind.FLAG, "false"),
     /** JVMs started per benchmark. */
     JMH_FORKS("jmh.forks", Kind.COUNT, "2"),
@@ -80,8 +89,8 @@ public enum BenchSetting {
     /** Length of each iteration. */
     JMH_ITERATION_MS("jmh.iteration.ms", Kind.COUNT, "300"),
     /**
-     * Benchmarks of a comparison, separated by {@code ;}. Each is {@code Class.method}, then optional parameters in braces. A final {@code
-     * @sample} also compares percentiles of single operations.
+     * Benchmarks of a comparison, separated by {@code ;}. Each benchmark has the form {@code Class.method}, followed by optional parameters
+     * in braces. With {@code @sample} at the end, the comparison also covers percentiles of single operations.
      */
     COMPARE_BENCHMARKS(
             "compare.benchmarks",
@@ -91,7 +100,7 @@ public enum BenchSetting {
                     + "ReplicatedEntryBenchmark.entry{shape=3x256Bx16};"
                     + "TransportBenchmark.roundTrip{carrier=TCP, payloadBytes=1024, batch=16};"
                     + "WholeClusterBenchmark.commit{size=3, payloadBytes=256, batch=16}@sample"),
-    /** Unmeasured iterations in each fork of a comparison. Until the JIT compiler has finished, times depend on its progress. */
+    /** Unmeasured iterations in each fork of a comparison. Until the JIT compiler has finished, the measured times depend on its progress. */
     COMPARE_WARMUP_ITERATIONS("compare.warmup.iterations", Kind.COUNT, "14"),
     /**
      * Regular expression for the benchmarks that get four times as many unmeasured iterations; empty for none. By default, these are the
@@ -103,7 +112,10 @@ public enum BenchSetting {
     COMPARE_ITERATIONS("compare.iterations", Kind.COUNT, "10"),
     /** Length of each iteration. */
     COMPARE_ITERATION_MS("compare.iteration.ms", Kind.COUNT, "100"),
-    /** Approximate duration of a comparison of two builds, in minutes. It runs as many forks as fit, and at least six of each build. */
+    /**
+     * Approximate duration of a comparison of two builds, in minutes. The comparison runs as many forks as fit into this time, but at least
+     * six of each build.
+     */
     COMPARE_MINUTES("compare.minutes", Kind.MINUTES, "10"),
     /** Slowdown that still passes, in percent. */
     COMPARE_MARGIN("compare.margin", Kind.PERCENTILE, "5"),
@@ -158,7 +170,7 @@ public enum BenchSetting {
         return defaultValue;
     }
 
-    /** Returns the setting with a key. */
+    /** Returns the setting with the given key. */
     public static Optional<BenchSetting> of(final String key) {
         return Arrays.stream(values()).filter(s -> s.key.equals(key)).findFirst();
     }
@@ -202,7 +214,7 @@ public enum BenchSetting {
         }
     }
 
-    /** Returns the numbers of a list. */
+    /** Parses numbers that are separated by commas. */
     static List<Integer> parseCounts(final String value) {
         final List<Integer> counts = new ArrayList<>();
         if (!value.isBlank()) {
@@ -213,7 +225,7 @@ public enum BenchSetting {
         return counts;
     }
 
-    /** Returns lists by name. */
+    /** Parses a text of the form {@code name=value, value; name=value}, and returns the values by name. */
     static Map<String, List<String>> parseLists(final String value) {
         final Map<String, List<String>> lists = new TreeMap<>();
         if (!value.isEmpty()) {

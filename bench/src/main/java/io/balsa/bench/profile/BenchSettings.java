@@ -79,7 +79,7 @@ public final class BenchSettings {
         return BenchSetting.parseLists(text(setting));
     }
 
-    /** Returns a number; an empty value is 0. */
+    /** Returns a number. An empty value counts as 0. */
     public double number(final BenchSetting setting) {
         return text(setting).isEmpty() ? 0 : Double.parseDouble(text(setting));
     }

@@ -9,8 +9,8 @@
  *     jvm.args           flags of each node's JVM, one per line, # starts a comment
  * </pre>
  *
- * <p>A missing file or key means the default. An unknown key is an error: a misspelt setting without any effect would make the measurement
- * wrong.
+ * <p>If a file or a key is missing, the default applies. An unknown key is an error. Otherwise a misspelt setting would have no effect, and
+ * the run would measure the wrong thing.
  */
 @NullMarked
 package io.balsa.bench.profile;

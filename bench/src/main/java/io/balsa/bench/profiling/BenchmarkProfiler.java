@@ -62,8 +62,8 @@ public final class BenchmarkProfiler {
     }
 
     /**
-     * Runs a fork and returns the samples of its measured iterations. Frames that only start the benchmark are left out. For time events,
-     * threads that never run Balsa are left out too.
+     * Runs a fork and returns the samples of its measured iterations. Frames that only start the benchmark are left out. For wall-clock
+     * time, threads that never run Balsa are left out too.
      *
      * @throws IOException if no profiler exists for this system, if the fork fails, or if a file cannot be written
      */

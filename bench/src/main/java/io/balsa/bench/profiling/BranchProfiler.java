@@ -43,7 +43,7 @@ public final class BranchProfiler {
     /**
      * Runs the forks and draws the pages.
      *
-     * @param forks number of forks of each arm, from 1
+     * @param forks number of forks of each arm (build), at least 1
      * @return the differential flame graph, then the flame graph of each arm
      * @throws NoSamplesException if there are no samples
      * @throws IOException if a fork cannot be profiled or a page cannot be written

@@ -7,7 +7,7 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records when each command is sent and answered. It forwards the commands to another port.
+ * Records when each command is sent and answered. This port forwards the commands to another port.
  *
  * <p>Threading: see {@link CommandPort}. Other threads may read the times after the load.
  */
@@ -39,7 +39,7 @@ public final class CommitTimes implements CommandPort, CommandPort.AnswerHandler
     /**
      * The slowest commits of a run.
      *
-     * @param percentile percentile that they exceed, above 0 and below 100
+     * @param percentile percentile that the slowest commits exceed, above 0 and below 100
      * @param thresholdNs value of this percentile
      * @param commits number of all answered commits
      * @param slow number of slow commits

@@ -12,7 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Draws the difference of two profiles as one flame graph. Red: B spends a larger share there. Blue: a smaller share.
+ * Draws the difference of two profiles as one flame graph. A frame is red if it has a larger share of the samples in profile B than in
+ * profile A. It is blue if it has a smaller share in B.
  *
  * <p>The width of a frame is the mean of both shares, so frames that only one profile has are visible too.
  */

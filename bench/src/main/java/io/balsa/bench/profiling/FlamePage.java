@@ -12,7 +12,7 @@ import one.convert.FlameGraph;
 /** Draws stacks as a flame graph with the profiler's own library. The page works without a network. */
 public final class FlamePage {
     private static final String PAGE = ".html";
-    /** Empty last line of the title, because the library draws its buttons over it. */
+    /** An empty line at the end of the title. The library draws its buttons over the title's last line. */
     private static final String ROOM_FOR_BUTTONS = "<br>&nbsp;";
 
     private FlamePage() {}
@@ -43,7 +43,7 @@ public final class FlamePage {
     /**
      * Checks that a profile has samples.
      *
-     * @throws NoSamplesException if it has none; the message names the profiled program
+     * @throws NoSamplesException if the profile has no samples; the message names the profiled program
      */
     static void checkSamples(final Stacks stacks, final String what, final ProfileEvent event)
             throws NoSamplesException {

@@ -3,7 +3,7 @@ package io.balsa.bench.profiling;
 import java.util.Arrays;
 
 /**
- * A set of time intervals. Intervals that overlap or touch are merged. Times are those of {@link System#nanoTime}, and both ends are
+ * A set of time intervals. Intervals that overlap or touch are merged. Times are values of {@link System#nanoTime}, and both ends are
  * inclusive.
  */
 public final class Intervals {
@@ -57,7 +57,7 @@ public final class Intervals {
         return fromNs.length;
     }
 
-    /** Returns their total length in nanoseconds. */
+    /** Returns the total length of the intervals in nanoseconds. */
     public long lengthNs() {
         long sum = 0;
         for (int i = 0; i < fromNs.length; i++) {

@@ -18,7 +18,7 @@ public final class LoadFlames {
     private final @Nullable Double percentile;
 
     /**
-     * Creates the drawer for a load.
+     * Prepares the drawing of flame graphs for one load.
      *
      * @param directory existing directory for the pages
      * @param load description of the load
@@ -33,7 +33,8 @@ public final class LoadFlames {
     }
 
     /**
-     * Draws the samples of a node. For the slowest commits, there are two pages: their flame graph, and the difference from the whole time.
+     * Draws the samples of a node. For the slowest commits, there are two pages. One page is their flame graph. The other page shows how
+     * that graph differs from the graph of the whole time.
      *
      * @throws NoSamplesException if there are no samples
      * @throws IOException if a file cannot be read or written

@@ -14,8 +14,8 @@ public record PageHead(String title, List<String> facts) {
     /**
      * Creates the header for a profile made on a machine.
      *
-     * @param commits the commit, or both of a comparison
-     * @param further more facts, such as the method
+     * @param commits the commit, or both commits of a comparison
+     * @param further more facts, such as how the profile was made
      */
     public static PageHead of(
             final String title,

@@ -28,9 +28,9 @@ public enum ProfileEvent {
     }
 
     /**
-     * Returns the event with a name, in the format of {@link #word}.
+     * Returns the event with the given name. The name has the format of {@link #word}.
      *
-     * @throws IllegalArgumentException if there is none
+     * @throws IllegalArgumentException if no event has this name
      */
     public static ProfileEvent parse(final String word) {
         return Arrays.stream(values())
@@ -60,7 +60,7 @@ public enum ProfileEvent {
         return unit;
     }
 
-    /** Returns the options for the profiler as an agent, separated by commas. */
+    /** Returns the options for running the profiler as a JVM agent, separated by commas. */
     String agentOptions() {
         return String.join(",", options) + ",clock=monotonic";
     }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds the reason why a program could not be profiled in the long output of a JVM. */
+/** Searches the long output of a JVM for the reason why a program could not be profiled. */
 final class ProfileFailure {
     private static final Path PARANOID = Path.of("/proc/sys/kernel/perf_event_paranoid");
     private static final Pattern PERF_EVENTS = Pattern.compile("Perf events unavailable");

@@ -17,7 +17,7 @@ final class Profiler {
      * Returns the JMH profiler that records the measured iterations of a fork.
      *
      * @param directory directory for the recording
-     * @throws IOException if there is none for this system
+     * @throws IOException if async-profiler does not support this system
      */
     static String ofFork(final ProfileEvent event, final Path directory) throws IOException {
         checkSupported();

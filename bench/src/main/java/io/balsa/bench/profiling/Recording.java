@@ -32,8 +32,8 @@ final class Recording {
     /**
      * Reads the samples taken at certain times.
      *
-     * @param timesNs selects the times, which are those of {@link System#nanoTime}
-     * @throws IOException also if the recording uses a different clock
+     * @param timesNs selects the times, which are values of {@link System#nanoTime}
+     * @throws IOException if the file cannot be read, or if the recording uses a different clock
      */
     static Stacks read(final Path file, final ProfileEvent event, final LongPredicate timesNs) throws IOException {
         final Arguments arguments = new Arguments();
@@ -72,7 +72,10 @@ final class Recording {
             this.timesNs = timesNs;
         }
 
-        /** The constructor above calls this method. So the returned object must not use the times before the first event. */
+        /**
+         * The constructor of the superclass calls this method, before {@code timesNs} is set. So the returned object must not read that
+         * field before the first event.
+         */
         @Override
         protected EventCollector createCollector(final Arguments arguments) {
             return new Chosen(super.createCollector(arguments));

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * <p>The tree uses shares and not numbers of samples, because one profile may have run longer. So the sum of all changes is 0: if one frame
  * loses a share, others gain it. A frame that is missing in one profile has a share of 0 there.
  *
- * @param name name of the frame in the profiler's format, without the suffix for its compilation
+ * @param name name of the frame in the profiler's format, without the suffix that says how the code was compiled
  * @param shareA share of A's samples that are in this frame or its callees, 0 to 1
  * @param shareB the same for B
  * @param selfA share of A's samples that are in this frame itself
@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 public record StackDiff(
         String name, double shareA, double shareB, double selfA, double selfB, List<StackDiff> children) {
-    /** Smallest visible share. A frame with a smaller share of both profiles is too narrow. */
+    /** Smallest visible share. If a frame has a smaller share in both profiles, it is too narrow to draw. */
     private static final double LEAST_SHARE = 0.0005;
 
     /**
@@ -31,7 +31,7 @@ public record StackDiff(
     private static final String KIND = "_\\[[0-9a-z]]$";
 
     /**
-     * The self time of a method as a share of all samples, summed over all its callers.
+     * The share of all samples that are in a method itself, and not in its callees. The share is summed over all callers of the method.
      *
      * @param name name of its frame
      * @param selfA share of A's samples, 0 to 1
@@ -63,8 +63,8 @@ public record StackDiff(
     }
 
     /**
-     * Returns the self shares of the methods, the largest change first. The list has a limited length and leaves out methods without a
-     * change.
+     * Returns each method's own share of the samples, without its callees. The method with the largest change comes first. The list has a
+     * limited length and leaves out methods without a change.
      */
     public List<Change> changes(final int limit) {
         final Map<String, Change> byName = new TreeMap<>();

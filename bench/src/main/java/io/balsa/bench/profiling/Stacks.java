@@ -83,7 +83,7 @@ public final class Stacks {
         return kept;
     }
 
-    /** Returns all samples with changed stacks. Samples whose new stacks are equal are added up. */
+    /** Returns all samples, after a function has changed each stack. Samples whose new stacks are equal are added up. */
     public Stacks renamed(final UnaryOperator<String> rename) {
         final Stacks renamed = new Stacks();
         weights.forEach((stack, weight) -> renamed.add(rename.apply(stack), weight));

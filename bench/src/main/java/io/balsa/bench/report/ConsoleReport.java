@@ -12,7 +12,7 @@ import java.util.List;
 public final class ConsoleReport {
     private ConsoleReport() {}
 
-    /** Renders every table that has rows, and then whether the run is valid. If not, the reasons follow. */
+    /** Renders every table that has rows, and then whether the run is valid. If the run is not valid, the reasons follow. */
     public static String render(final RunRecord run, final Environment environment, final StagesRecord stages) {
         final RunTables tables = new RunTables(run, environment);
         final List<Table> shown = new ArrayList<>(List.of(

@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
 /** Draws the kills of leaders: the recovery time of each kill, and the acknowledgements per second around some of them. */
 final class FailoverCharts {
     private static final double MS_PER_SECOND = 1e3;
-    /** From this number of kills on, the recovery times are drawn as a distribution. */
+    /** With this many kills or more, one chart shows the recovery times of all kills. */
     private static final int SCATTER_FROM = 4;
     /**
-     * Up to this number of kills, each kill gets its own chart. If there are more, only the fastest, the median and the slowest are drawn.
+     * Up to this number of kills, each kill gets its own chart. If there are more, only the kills with the fastest, the median and the
+     * slowest recovery are drawn.
      */
     private static final int SINGLE_UP_TO = 6;
 

@@ -80,7 +80,7 @@ public final class HtmlReport {
         return Page.render(Page.resource(HtmlReport.class, "page.html"), parts, charts);
     }
 
-    /** Renders the sections with results. A section without results is left out, and its name is listed as not measured. */
+    /** Renders a section if it has results. A section without results is left out, and its name is listed as not measured. */
     private static String section(final Table table, final String name, final List<String> unmeasured) {
         if (!table.rows().isEmpty()) {
             return section(table);

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Draws a percentile of the response time by rate, with the objective and the highest rate that met it. */
+/**
+ * Draws a percentile of the response time for each rate. The chart also shows the latency objective, and the highest rate that met the
+ * objective.
+ */
 final class KneeChart {
     private static final double NS_PER_MS = 1e6;
 

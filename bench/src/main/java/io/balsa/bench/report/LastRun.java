@@ -20,12 +20,12 @@ import java.util.stream.Stream;
  * Compares a run with the previous run of the same profile, machine and JVM.
  *
  * <p>Two runs at different times also differ because the speed of the machine changes. So a difference is reported only if it is at least
- * 10%, and larger than the variation within each run. To judge a code change, use a comparison in turns.
+ * 10%, and larger than the variation within each run. To judge a code change, use a comparison that runs both builds in turns.
  */
 final class LastRun {
     private static final double LEAST_DIFFERENCE = 0.1;
 
-    /** Highest number of unreadable runs to skip while searching for the previous run. */
+    /** Highest number of earlier runs to examine in the search for the previous run. */
     private static final int TRIED = 20;
 
     private final Map<String, Figure> now;
@@ -86,7 +86,10 @@ final class LastRun {
                 && one.jvm().version().equals(other.jvm().version());
     }
 
-    /** Describes how a figure compares with the last run's; empty if one of the two runs lacks it. */
+    /**
+     * Describes how a figure compares with the same figure of the last run. The result is empty if one of the two runs does not have the
+     * figure.
+     */
     Optional<String> words(final String metric) {
         final Figure figure = now.get(metric);
         final Figure earlier = then.get(metric);

@@ -10,8 +10,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * A latency as a multiple of the machine's limit. The speed of a disk drifts, so a load has two limits. One comes from the last probe
- * before the load, the other from the first probe after it. If they differ, the multiple is a range.
+ * A latency as a multiple of the machine's limit, which is the time that the hardware alone needs for a commit. The speed of a disk changes
+ * over time, so a load has two limits. One comes from the last probe before the load. The other comes from the first probe after the load.
+ * If the two limits differ, the multiple is a range.
  */
 final class LimitMultiple {
     private static final String NONE = "-";

@@ -7,7 +7,7 @@ import io.balsa.compare.report.Table;
 import io.balsa.compare.report.TextTables;
 import java.util.List;
 
-/** Renders machine probes as a table, with the limit derived from them. */
+/** Renders machine probes as a table, with the resulting limit: the time that the hardware alone needs for a commit. */
 public final class LimitReport {
     private LimitReport() {}
 

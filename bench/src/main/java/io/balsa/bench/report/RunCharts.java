@@ -170,7 +170,7 @@ final class RunCharts {
         return histogram.getValueAtPercentile(percentile) / NS_PER_MS;
     }
 
-    /** Returns the limit to draw; none if the nodes ran on other machines, because the limit was measured on this machine. */
+    /** Returns the limit to draw. Returns null if the nodes may have run on other machines, because the limit applies only to this machine. */
     private @Nullable Double limitMs() {
         return run.cluster().form() == ClusterForm.ADDRESSES
                 ? null

@@ -205,7 +205,7 @@ final class RunTables {
                 .sum();
     }
 
-    /** The rates that were tried to find the highest one that meets an objective. */
+    /** The rates that were tried to find the highest rate that meets an objective. */
     Table knee() {
         final KneeRecord knee = run.knee();
         if (knee == null) {

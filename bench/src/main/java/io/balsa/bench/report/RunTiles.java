@@ -26,7 +26,7 @@ final class RunTiles {
         this.last = last;
     }
 
-    /** Renders them as HTML. */
+    /** Renders the figures as HTML tiles. */
     String render() {
         loads();
         knee();
@@ -36,8 +36,8 @@ final class RunTiles {
     }
 
     /**
-     * Adds tiles for the closed loops with the fewest and the most outstanding commands. Without closed loops, adds a tile for the highest
-     * sustained rate.
+     * Adds tiles for the closed loops with the fewest and the most outstanding commands. If the run has no closed loops, the tiles show the
+     * latency at the highest rate that the cluster sustained.
      */
     private void loads() {
         final List<LoadRecord> closed = measured(LoadRecord.Kind.CLOSED);

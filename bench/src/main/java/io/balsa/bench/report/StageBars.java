@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Draws the time of commands by stage, as bars. Each load has one waterfall for typical commands and one for the slowest 1%, each on its
- * own scale. More bars show how the shares of the stages change, from the fastest half to the slowest 0.1%.
+ * Draws bars that show how long commands spend in each stage. Each load has one waterfall chart for typical commands and one for the
+ * slowest 1%. Each chart has its own scale. Further bars show the share of each stage in groups of commands, from the fastest half to the
+ * slowest 0.1%.
  */
 final class StageBars {
     private StageBars() {}
@@ -98,7 +99,10 @@ final class StageBars {
         }
     }
 
-    /** Renders the leader's own sync, which runs in parallel and starts together with the second stage. */
+    /**
+     * Returns the start of the bar for the leader's own sync. That sync runs in parallel with the stages, and starts together with the
+     * second stage.
+     */
     private static double beginOfBeside(final StageRecord.Group group) {
         return group.partsNs().get(0);
     }

@@ -10,15 +10,15 @@ import io.balsa.compare.report.Table;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The time of commands by stage, as tables. */
+/** Tables that show how long commands spend in each stage. */
 final class StageTables {
     private static final String NONE = "-";
 
     private StageTables() {}
 
     /**
-     * Mean time in each stage, for all commands of a load, for typical ones and for the slowest 1%, and the time spent outside the leader.
-     * No rows if there are no stage times.
+     * Returns the mean time in each stage, and the time spent outside the leader. Each load has three rows: all commands, typical commands,
+     * and the slowest 1%. The table has no rows if there are no stage times.
      */
     static Table summary(final RunRecord run, final StagesRecord stages) {
         final List<String> columns = new ArrayList<>(List.of("<load", "<commands", "of", "outside", "total"));
@@ -38,7 +38,10 @@ final class StageTables {
         return table;
     }
 
-    /** Returns the time outside the leader. It is a difference of means, which is valid only over all commands. */
+    /**
+     * Returns the time outside the leader. This time is the client's mean latency minus the mean time on the leader. So it is known only
+     * for all commands together, and not for a group of them.
+     */
     private static String outside(final RunRecord run, final StageRecord stages) {
         for (final LoadRecord load : run.loads()) {
             final LoadRecord.Numbers numbers = load.numbers();

@@ -7,8 +7,8 @@ import io.balsa.bench.cluster.ClusterForm;
 import java.util.List;
 
 /**
- * Default values for the fields that {@code run.json} of an older run lacks, because they were added to the format later. Fields that every
- * version writes have no default: a file without them is damaged.
+ * Default values for fields that were added to {@code run.json} later, and that the file of an older run therefore lacks. Fields that every
+ * version writes have no default. A file without such a field is damaged.
  */
 final class AddedFields {
     private static final int NODES = 3;

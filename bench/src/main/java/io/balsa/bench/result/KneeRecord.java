@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The search for the highest rate at which a percentile of the response time stays within an objective.
+ * The search for the knee. The knee is the highest rate at which a percentile of the response time meets an objective.
  *
  * @param percentile the percentile, above 0 and below 100
  * @param objectiveNs highest allowed value of the percentile
@@ -20,7 +20,7 @@ public record KneeRecord(
      * @param ratePerSecond intended rate
      * @param commandsPerSecond commands answered per second
      * @param latencyNs the percentile of the response time; null if no command was answered
-     * @param kept whether the load kept the rate and met the objective
+     * @param kept whether the load reached its rate and met the objective
      * @param failure the error, such as a missed rate, or null
      * @param hlog file of the raw latencies, relative to the run's directory
      */

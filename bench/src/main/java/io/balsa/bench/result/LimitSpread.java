@@ -4,7 +4,8 @@ import io.balsa.bench.probe.MachineProbe;
 import java.util.List;
 
 /**
- * The range of the limit of a durable commit, with three nodes on one disk, during a run.
+ * How much the limit varied during a run. The limit is the time that the hardware alone needs for a durable commit, with three nodes on one
+ * disk.
  *
  * @param lowestNs lowest limit of all probes
  * @param medianNs median of all probes; for an even number of probes, the upper of the two middle ones

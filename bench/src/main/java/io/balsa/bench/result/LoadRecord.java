@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param warmupSeconds length of the load before the measured part
  * @param measuredSeconds length of the measured part
  * @param startSeconds start of the measured part, since the start of the run
- * @param probe name of the machine probe nearest in time; the latencies are compared with its limit
+ * @param probe name of the machine probe nearest in time; the latencies are compared with that probe's limit (the hardware's own time for a
+ *     commit)
  * @param failure why there are no numbers, or null
  * @param numbers the results; null if the load failed
  * @param events events on the nodes during the measured part, in order of time
@@ -52,17 +53,18 @@ public record LoadRecord(
     /**
      * The results of a load that did not fail.
      *
-     * @param commandsPerSecond answered in the measured part
-     * @param response latency from the intended time of sending; in a closed loop from sending
+     * @param commandsPerSecond commands answered per second in the measured part
+     * @param response latency from the intended time of sending; in a closed loop, the same as {@code service}
      * @param service latency from the actual time of sending
      * @param hiccup how late a sleeping thread of the load generator's JVM woke up during the load; null in older runs, which did not
      *     measure it
-     * @param limitMultipleP50 median response divided by the limit of the nearest machine probe; null if the nodes ran on other machines
-     * @param limitMultipleP99 99th percentile of the response divided by the same limit, or null
+     * @param limitMultipleP50 median response time divided by the limit of the nearest machine probe; null if the nodes ran on other
+     *     machines
+     * @param limitMultipleP99 99th percentile of the response time divided by the same limit, or null
      * @param refusedShare share of the machine's processor time that its host or a quota withheld during the load, 0 to 1; null if unknown
      * @param othersShare share of the machine's processor time that other programs used, 0 to 1; null if unknown
-     * @param cpuMicrosPerCommand CPU time of all nodes
-     * @param allocatedBytesPerCommand heap allocated by the leader's agent threads
+     * @param cpuMicrosPerCommand CPU time of all nodes for one command
+     * @param allocatedBytesPerCommand heap allocated by the leader's agent threads for one command
      * @param syncsPerCommand syncs of the log per command, on all nodes together
      * @param collections garbage collections on all nodes together
      */

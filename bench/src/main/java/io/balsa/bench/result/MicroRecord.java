@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
  * @param name class and method
  * @param parameters parameters of the benchmark
  * @param score mean over all measured iterations
- * @param scoreError half the width of the 99.9% confidence interval over all iterations; null if there were too few
+ * @param scoreError half the width of the 99.9% confidence interval over all iterations; null if there were too few iterations
  * @param unit unit of score and error
  * @param allocatedBytesPerOp JMH's gc.alloc.rate.norm
- * @param cpuNsPerOp processor time, without the JIT compiler's; this and the following values are null if the system does not report them
+ * @param cpuNsPerOp processor time of one operation, without the time of the JIT compiler. This value and the following values are null if
+ *     the system does not report them.
  * @param cpuPressure share of the time during which at least one task on the machine waited for a processor, 0 to 1
  * @param ioPressure the same for the disk
  * @param steal share of the machine's processor time that its host gave to other machines, 0 to 1

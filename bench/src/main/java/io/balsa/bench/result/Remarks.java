@@ -9,16 +9,16 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds results that were distorted by the machine. Such results are shown with a remark and are not added to the history.
+ * Finds results that were distorted because the machine was busy. These results are shown with a remark and are not added to the history.
  */
 public final class Remarks {
     /**
-     * Largest acceptable share of processor time that the host withholds. Above it, the highest latencies mainly show waits for a
+     * Largest acceptable share of processor time that the host withholds. Above this share, the highest latencies mainly show waits for a
      * processor.
      */
     private static final double MOST_REFUSED = 0.02;
 
-    /** If other programs use more than this share, the nodes had to wait for them. */
+    /** If other programs use more than this share of the processor time, the nodes have to wait for a processor. */
     private static final double MOST_OTHERS = 0.15;
 
     /** A score is too inexact to compare if its relative error exceeds this value. */
@@ -30,7 +30,7 @@ public final class Remarks {
 
     private Remarks() {}
 
-    /** Returns whether a load got the processor time that it needed; true if that is unknown. */
+    /** Returns whether a load got the processor time that it needed. Also returns true if that is unknown. */
     public static boolean isQuiet(final LoadRecord.Numbers load) {
         return atMost(load.refusedShare(), MOST_REFUSED) && atMost(load.othersShare(), MOST_OTHERS);
     }
@@ -80,7 +80,10 @@ public final class Remarks {
         return remarks;
     }
 
-    /** Returns the remarks on a series of loads, which are counted instead of named; empty if the machine was quiet. */
+    /**
+     * Returns the remarks on a series of loads. A remark gives the number of disturbed loads, and not their names. The list is empty if the
+     * machine was quiet.
+     */
     public static List<String> ofLoads(final List<Disturbance> loads) {
         final List<String> remarks = new ArrayList<>();
         add(remarks, REFUSED, count(loads, Disturbance::refusedShare, MOST_REFUSED));

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
-/** The files of one run, as the package describes them. */
+/** The files of one run, as listed in the description of this package. */
 public final class RunDirectory {
     private static final String LATEST = "latest";
     private static final String STAGES = "stages.json";
@@ -32,7 +32,7 @@ public final class RunDirectory {
      * Creates the directory of a new run.
      *
      * @param runs the directory of all runs; created if missing
-     * @throws IOException if it cannot be written, or if another run started in the same second
+     * @throws IOException if the directory cannot be created, or if another run started in the same second
      */
     public static RunDirectory create(
             final Path runs, final Instant startedAt, final String profile, final String commit7) throws IOException {
@@ -46,7 +46,7 @@ public final class RunDirectory {
     /**
      * Opens the directory of an earlier run.
      *
-     * @throws IOException if it holds no run
+     * @throws IOException if the directory contains no run
      */
     public static RunDirectory open(final Path path) throws IOException {
         if (!Files.isRegularFile(path.resolve("run.json"))) {

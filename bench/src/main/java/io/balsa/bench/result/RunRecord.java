@@ -8,7 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run, saved as {@code run.json}. These fields are the file's format. A test checks that results/README.md documents each of them.
+ * One run, saved as {@code run.json}. The fields of this record define the file's format. A test checks that results/README.md documents
+ * each of them.
  *
  * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
  * @param id name of the run's directory
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param hiccup how late sleeping threads woke up on the idle machine
  * @param probes measurements of the machine, in order of time
  * @param limit time that this machine itself needs for a typical durable commit, over all probes
- * @param knee the search for the highest rate that meets an objective; null if the profile has none
+ * @param knee the search for the highest rate that meets an objective; null if the profile does not ask for this search
  */
 public record RunRecord(
         int schemaVersion,
@@ -48,7 +49,7 @@ public record RunRecord(
     /** The version of this format. */
     public static final int SCHEMA_VERSION = 1;
 
-    /** Returns why the run is not valid, one line each: its problems and the failed loads. Empty if the run is valid. */
+    /** Returns why the run is not valid, with one line for each problem and each failed load. The list is empty if the run is valid. */
     public List<String> defects() {
         final List<String> defects = new ArrayList<>(problems);
         for (final LoadRecord load : loads) {

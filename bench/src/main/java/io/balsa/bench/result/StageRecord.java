@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param load name of the load
  * @param nodeId the leader
- * @param every sampling interval: one command in this many was timed
+ * @param every sampling interval; for example, 4 means that every fourth command was timed
  * @param total total time of the sampled commands
  * @param parts the stages that add up to the total, in order, followed by the stages that run in parallel
  * @param groups commands grouped by their total time
@@ -27,7 +27,7 @@ public record StageRecord(
      * One stage.
      *
      * @param name name of the stage, such as {@code followers}
-     * @param parallel whether it runs in parallel with the others and is not included in the total
+     * @param parallel whether the stage runs in parallel with the other stages, and is therefore not included in the total
      */
     public record Part(String name, boolean parallel, LatencySummary latency) {}
 
@@ -35,7 +35,7 @@ public record StageRecord(
      * Commands with a similar total time.
      *
      * @param fromPercent percentile of the total time at which the group starts, inclusive
-     * @param toPercent percentile at which it ends, exclusive
+     * @param toPercent percentile at which the group ends, exclusive
      * @param commands number of commands in the group
      * @param totalNs mean total time
      * @param partsNs mean of each part, in the order of the parts
@@ -54,7 +54,7 @@ public record StageRecord(
     /**
      * Returns the group with these bounds.
      *
-     * @throws IllegalArgumentException if there is none
+     * @throws IllegalArgumentException if there is no such group
      */
     public Group group(final List<Double> bounds) {
         return groups.stream()

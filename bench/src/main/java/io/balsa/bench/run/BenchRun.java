@@ -45,11 +45,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures everything that a profile asks for. The order matters. The machine is measured first, while it is idle. Then come the loads on a
- * warm cluster, and the kills of its leader. The benchmarks run last, when the cluster no longer uses the cores.
+ * Measures everything that a profile asks for. The order matters. The machine is measured first, while it is idle. Next, the run sends the
+ * loads to a warm cluster, and then kills its leader. The benchmarks run last, when the cluster no longer uses the cores.
  *
  * <p>If one part fails, the run records a problem and continues with the parts that are still possible. The results so far are saved after
- * each part, and are marked as unfinished. So a run that is killed can still be reported. Threading: one thread.
+ * each part, and are marked as unfinished. So a report can be written even if the run is killed. Threading: one thread.
  */
 public final class BenchRun {
     private static final String SYNC_POLICY = "sync.policy";
@@ -82,8 +82,8 @@ public final class BenchRun {
     /**
      * Prepares a run.
      *
-     * @param source the cluster to measure; its leader is killed only if the nodes are processes of this run, and no benchmarks run if the
-     *     cluster was already running
+     * @param source the cluster to measure. The run kills the leader only if it has started the nodes as separate processes. If the cluster
+     *     was already running, the run skips the benchmarks.
      * @param directory directory for the results
      * @param dataPlace directory for the nodes' data during the run
      * @param terminal whether {@code out} is a terminal
@@ -153,8 +153,8 @@ public final class BenchRun {
     }
 
     /**
-     * Saves the results so far, unless Ctrl-C is ending this process. Ctrl-C makes the running load fail, and the earlier saved results
-     * must not be overwritten.
+     * Saves the results so far, unless Ctrl-C is ending this process. Ctrl-C makes the running load fail. That failure must not overwrite
+     * the results that were saved earlier.
      */
     private void saveUnfinished() throws IOException {
         if (isEnding()) {
@@ -248,7 +248,7 @@ public final class BenchRun {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (final IllegalStateException e) {
-            // The JVM is shutting down, and the hook runs already.
+            // The JVM is shutting down, and the hook is already running.
             return;
         }
     }
@@ -387,7 +387,7 @@ public final class BenchRun {
         benchmarks.addAll(verdict.measured());
     }
 
-    /** Returns the settings of the nodes; empty if the cluster was already running, because its settings are unknown. */
+    /** Returns the settings of the nodes. The result is empty if the cluster was already running, because its settings are then unknown. */
     private Map<String, String> nodeProperties() {
         return source.form() == ClusterForm.ADDRESSES ? Map.of() : Profile.effectiveSettings(nodes);
     }

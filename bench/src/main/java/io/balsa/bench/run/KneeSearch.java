@@ -3,15 +3,15 @@ package io.balsa.bench.run;
 import java.util.OptionalInt;
 
 /**
- * Finds the highest rate that the cluster sustains. The rate is doubled until one is missed. Then a few steps of a binary search follow, on
- * a logarithmic scale, between the highest sustained rate and the lowest missed rate.
+ * Finds the highest rate that the cluster sustains. The search doubles the rate until the cluster misses a rate. Then it runs a few steps
+ * of a binary search between the highest sustained rate and the lowest missed rate. The binary search uses a logarithmic scale.
  *
  * <p>A rate counts as missed only after two failures in a row. On a shared machine, a single stall of the disk says nothing about the rate.
  *
  * <p>Threading: one thread.
  */
 final class KneeSearch {
-    /** Number of halvings. They narrow the result to a factor of 2 to the power of 1/16, or 4.4 percent. */
+    /** Number of steps of the binary search. After these steps, the result is exact to a factor of 2 to the power of 1/16, or 4.4 percent. */
     private static final int HALVINGS = 4;
 
     /** Highest rate to try. A load generator with one thread cannot exceed it. */

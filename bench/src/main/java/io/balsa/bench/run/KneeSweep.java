@@ -12,12 +12,12 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs open loops at increasing rates. It finds the highest rate at which a given percentile of the response time stays below a limit. A
- * missed rate is expected here and does not make the run invalid.
+ * Runs open loops at increasing rates. The aim is the knee: the highest rate at which a given percentile of the response time meets an
+ * objective. A missed rate is expected here and does not make the run invalid.
  */
 final class KneeSweep {
     private static final double NS_PER_MS = 1e6;
-    /** Number of steps of a typical search: doublings, halvings and second tries. */
+    /** Number of steps of a typical search, including the doublings, the binary search and the repeated rates. */
     private static final int USUAL_STEPS = 12;
 
     private final BenchSettings settings;

@@ -47,13 +47,13 @@ import org.jspecify.annotations.Nullable;
  * Runs loads on one cluster, one after the other, through one client session.
  *
  * <p>The load runs on its own thread, so that queries to the nodes never delay a command. The calling thread asks the nodes for their
- * resource usage at the start and the end of the measured part. In between, it asks them for events. A third thread measures how late
- * sleeping threads of this JVM wake up. Threading: one thread.
+ * resource usage at the start and the end of the measured part. Between these times, it asks the nodes for events. A third thread measures
+ * how late sleeping threads of this JVM wake up. Threading: one thread.
  */
 public final class LoadPhases implements AutoCloseable {
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(5);
     private static final double NS_PER_SECOND = 1e9;
-    /** How long to wait until a node has written its stage times; it writes them ten times per second. */
+    /** How long to wait until a node has written its stage times. A node writes them ten times per second. */
     private static final long STAGES_WRITTEN_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -183,7 +183,7 @@ public final class LoadPhases implements AutoCloseable {
             final LoadResult result = resultOf(spec, load);
             hiccupWatch.stop();
             final ClusterUsage used = usage(after).since(usage(before));
-            // The processor time of this JVM already includes nodes that run in it.
+            // The processor time of this JVM already includes the nodes that run in this JVM.
             final long measuredNs = watch.isOneProcess() ? ownNs : ownNs + used.cpuNs();
             return new MeasuredLoad(
                     spec,
@@ -287,7 +287,7 @@ public final class LoadPhases implements AutoCloseable {
         return TimeUnit.MILLISECONDS.toNanos(settings.integer(BenchSetting.INTERVAL_MS));
     }
 
-    /** Waits for a given time, and queries the nodes once per interval. */
+    /** Waits until a given time, and queries the nodes once per interval. */
     private void awaitLooking(final long untilNs, final Future<?> load, final ClusterEvents events)
             throws InterruptedException {
         final long lookNs = Math.max(MIN_LOOK_NS, intervalNs());
@@ -309,7 +309,7 @@ public final class LoadPhases implements AutoCloseable {
         }
     }
 
-    /** Waits for a given time, or until the load fails. */
+    /** Waits until a given time, or until the load fails. */
     private void await(final long untilNs, final Future<?> load) throws InterruptedException {
         for (long leftNs = untilNs - System.nanoTime(); leftNs > 0; leftNs = untilNs - System.nanoTime()) {
             if (load.isDone()) {

@@ -22,7 +22,7 @@ final class MachineLooks {
         this.progress = progress;
     }
 
-    /** Measures both once. */
+    /** Measures the disk and the loopback network once. */
     void take(final String name) throws IOException, InterruptedException {
         final double seconds = settings.seconds(BenchSetting.PROBE_SECONDS);
         progress.phase("disk and loopback, " + name, seconds);

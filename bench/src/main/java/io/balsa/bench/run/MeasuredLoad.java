@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param startSeconds start of the measured part, since the start of the run
  * @param hiccups how late sleeping threads of this JVM woke up in the measured part
- * @param disturbance processor time that the machine lost to others in the measured part; empty if the system does not report it
+ * @param disturbance processor time that the machine lost to its host or to other programs during the load; empty if the system does not
+ *     report it
  * @param used resources that the cluster used in the measured part
  * @param completedMeanwhile number of commands answered between the two queries for the usage
  * @param events events on the nodes
@@ -41,7 +42,7 @@ public record MeasuredLoad(
     private static final double NS_PER_US = 1e3;
 
     /**
-     * Returns the record, with the latencies compared with the limit of the nearest machine probe in time.
+     * Returns the record of this load. The record compares the latencies with the limit from the machine probe that is nearest in time.
      *
      * @param here whether the nodes ran on the machine that was probed
      */

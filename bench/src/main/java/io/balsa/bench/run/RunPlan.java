@@ -25,7 +25,7 @@ record RunPlan(
     /** Seconds to start three processes and elect a leader. */
     static final double START_SECONDS = 4;
 
-    /** Seconds after a kill to read the store and restart the node. */
+    /** Approximate seconds needed after a kill, to read the store and restart the node. */
     private static final double RESTART_SECONDS = 3;
 
     private static final double REPORT_SECONDS = 2;
@@ -45,8 +45,8 @@ record RunPlan(
     }
 
     /**
-     * Returns whether only one command is outstanding. The limit applies to such a load, so the machine is probed directly before and after
-     * it.
+     * Returns whether only one command is outstanding. The machine's limit is the time of a single commit, so it fits this kind of load
+     * best. Therefore the run probes the machine directly before and after such a load.
      */
     static boolean isSingle(final LoadSpec spec) {
         return spec.outstanding() == 1;

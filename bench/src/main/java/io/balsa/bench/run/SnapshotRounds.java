@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how much a snapshot slows down clients. The same open loop runs in turns with and without a snapshot, because the speed of a
- * disk drifts. The leader is asked for the snapshot when the measured part starts, and writes all of its state each time.
+ * disk changes over time. When the measured part starts, this class asks the leader for the snapshot. The leader writes its whole state
+ * each time.
  *
  * <p>Threading: one thread.
  */
@@ -39,9 +40,9 @@ public final class SnapshotRounds implements AutoCloseable {
     private static final long SNAPSHOT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long PAUSE_MS = 100;
 
-    /** One load without a snapshot and one with: latencies from the intended time of sending. */
+    /** The latencies of one load without a snapshot, and of one load with a snapshot. They count from the intended time of sending. */
     public record Round(LatencySummary without, LatencySummary with) {
-        /** Returns the 99.9th percentile with a snapshot divided by the one without. */
+        /** Returns the 99.9th percentile with a snapshot, divided by the same percentile without a snapshot. */
         public double ratio() {
             return with.p999Ns() / (double) without.p999Ns();
         }
@@ -127,7 +128,7 @@ public final class SnapshotRounds implements AutoCloseable {
         return new Round(without, withSnapshot(number));
     }
 
-    /** Returns how the machine has disturbed the loads so far, one line each; empty if it was quiet. */
+    /** Returns how the machine has disturbed the loads so far, with one line for each remark. The list is empty if the machine was quiet. */
     public List<String> remarks() {
         return series.remarks();
     }

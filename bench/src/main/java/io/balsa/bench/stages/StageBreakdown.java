@@ -15,16 +15,16 @@ import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * Splits the time of commands into stages. It does this for all commands of a measured window, and for groups of commands with a similar
- * total time.
+ * Splits the time of commands into stages. The split is computed for all commands of a measured window, and for groups of commands with a
+ * similar total time.
  *
- * <p>Groups use means, because the means of the stages add up to the mean of the total. Percentiles do not. The groups show how the slowest
- * commands differ from the rest.
+ * <p>A group reports mean times, because the means of the stages add up to the mean of the total. Percentiles do not add up in this way.
+ * The groups show how the slowest commands differ from the rest.
  *
  * <p>Threading: one thread.
  */
 public final class StageBreakdown {
-    /** Smallest number of commands. With fewer, there is no slowest 1%. */
+    /** Smallest number of commands for a breakdown. With fewer commands, the slowest 1% would be empty. */
     public static final int LEAST_SAMPLES = 100;
 
     /** The percentiles of the total time at which each group starts and ends. */

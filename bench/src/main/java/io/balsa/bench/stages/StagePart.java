@@ -3,22 +3,22 @@ package io.balsa.bench.stages;
 import io.balsa.node.StageSample;
 
 /**
- * A stage of a command on the leader. The stages follow each other and add up to the total time, except {@link #SYNC}, which runs in
- * parallel.
+ * A stage of a command on the leader. The stages follow each other and add up to the total time. The exception is {@link #SYNC}, which runs
+ * in parallel with the others.
  */
 public enum StagePart {
     /**
-     * The leader takes the command from the ingress ring, assigns an index and copies the command into the append buffer of the log,
-     * together with its batch.
+     * The leader takes the command from the ingress ring, assigns an index, and copies the command into the log's append buffer. The time
+     * includes the other commands of the same batch.
      */
     APPEND("append"),
     /** The leader passes the entry to the transport. */
     SEND("send"),
-    /** All members write the entry. Ends when a quorum has it on disk, or when the leader's own disk has it, whichever is first. */
+    /** All members write the entry. This stage ends as soon as the entry is on the disks of a quorum, or on the leader's own disk. */
     DISKS("disks"),
     /** The leader's own disk has the entry, and the leader waits for a follower. */
     FOLLOWERS("followers"),
-    /** The state machine applies the command and creates the answer, together with its batch. */
+    /** The state machine applies the command and creates the answer. The time includes the other commands of the same batch. */
     APPLY("apply"),
     /** The answers are written to the sockets. */
     ANSWER("answer"),
@@ -36,7 +36,7 @@ public enum StagePart {
         return word;
     }
 
-    /** Returns whether it runs in parallel with the others. */
+    /** Returns whether this stage runs in parallel with the others. */
     public boolean isParallel() {
         return this == SYNC;
     }
@@ -55,8 +55,8 @@ public enum StagePart {
     }
 
     /**
-     * Returns the time that divides the wait for a quorum into two stages. It is the end of the leader's own sync, or the nearest time
-     * within that wait.
+     * Returns the time that divides the wait for a quorum into the stages DISKS and FOLLOWERS. This time is the end of the leader's own
+     * sync. If the sync ended before or after the wait, the result is the start or the end of the wait.
      */
     private static long ownNs(final StageSample sample) {
         return Math.min(Math.max(sample.durableNs(), sentNs(sample)), sample.committedNs());

@@ -17,8 +17,8 @@ public final class StageSettings {
     /**
      * Returns a profile whose nodes record stage times.
      *
-     * @param every sampling interval: one command in this many is recorded. The profile stays unchanged if this is 0, or if the profile
-     *     already sets it
+     * @param every sampling interval; for example, 4 records every fourth command. The profile stays unchanged if this value is 0, or if
+     *     the profile already configures the recording.
      */
     public static NodeProfile applyTo(final NodeProfile nodes, final int every) {
         final Properties properties = new Properties();

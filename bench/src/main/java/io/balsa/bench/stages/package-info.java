@@ -9,8 +9,8 @@
  *                                            stages.json, hlog/NAME.stages.hlog
  * </pre>
  *
- * <p>While a load is measured, the nodes record the times of one in {@code stages.every} commands. These times do not include the path
- * between the client and the ingress ring. The time for that path is the load's own latency minus these times.
+ * <p>While a load is measured, the nodes record the times of every n-th command, where n is {@code stages.every}. These times do not
+ * include the path between the client and the ingress ring. The time for that path is the load's own latency minus these times.
  */
 @NullMarked
 package io.balsa.bench.stages;

@@ -17,8 +17,8 @@ import org.HdrHistogram.HistogramLogWriter;
 /**
  * Reads and writes interval histograms as {@code .hlog} files, the text format of HdrHistogram's own tools.
  *
- * <p>Values are in nanoseconds, but the readable column with the maximum is in milliseconds. Each line has a tag. Time stamps are seconds
- * since the start time in the header. Threading: has no state.
+ * <p>Values are in nanoseconds, except for the plain-text column with the maximum, which is in milliseconds. Each line has a tag. Time
+ * stamps are seconds since the start time in the header. Threading: has no state.
  */
 public final class HistogramLog {
     private static final double NS_PER_MS = 1_000_000.0;

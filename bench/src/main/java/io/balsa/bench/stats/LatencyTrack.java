@@ -20,7 +20,7 @@ public final class LatencyTrack {
      * Creates an empty track.
      *
      * @param startNs start of the phase, on the monotonic clock
-     * @param lengthNs length of the phase; later latencies count into the last interval
+     * @param lengthNs length of the phase; latencies that arrive after the phase are added to the last interval
      * @param intervalNs length of one interval
      * @param startEpochMs the wall clock's time at {@code startNs}, for the log
      */

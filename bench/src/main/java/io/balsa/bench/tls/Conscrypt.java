@@ -18,7 +18,7 @@ public final class Conscrypt {
 
     private Conscrypt() {}
 
-    /** Returns why Conscrypt does not work here. Its native library exists only for some systems. */
+    /** Returns why Conscrypt does not work here; empty if it works. Its native library exists only for some systems. */
     public static Optional<String> problem() {
         try {
             provider();
@@ -28,7 +28,10 @@ public final class Conscrypt {
         }
     }
 
-    /** Returns the flag that makes another JVM use Conscrypt. It names a file, which is written into a folder. */
+    /**
+     * Returns the flag that makes another JVM use Conscrypt. The flag names a file of security properties. This method writes that file
+     * into the given folder.
+     */
     static String jvmFlag(final Path folder) throws IOException {
         final List<String> lines = new ArrayList<>(List.of("security.provider.1=" + PROVIDER));
         for (final Provider other : Security.getProviders()) {
@@ -38,7 +41,7 @@ public final class Conscrypt {
                 + Files.write(folder.resolve("conscrypt.security"), lines).toAbsolutePath();
     }
 
-    /** Makes this JVM use Conscrypt for the SSL contexts that it creates from now on. Returns an action that uninstalls it. */
+    /** Makes this JVM use Conscrypt for the SSL contexts that it creates from now on. Returns an action that uninstalls Conscrypt. */
     static Runnable install() {
         final Provider provider = provider();
         Security.insertProviderAt(provider, 1);

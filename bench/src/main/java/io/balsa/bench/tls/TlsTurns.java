@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. A shutdown hook stops the clusters, so that Ctrl-C leaves no nodes and no data behind.
  */
 public final class TlsTurns implements AutoCloseable {
-    /** Unmeasured part of a turn in seconds. The previous cluster finishes its work meanwhile. */
+    /** Unmeasured part of a turn in seconds. During this time, the cluster of the previous turn finishes its work. */
     public static final double LEAD_SECONDS = 0.5;
 
     private static final double NS_PER_US = 1e3;
@@ -57,7 +57,8 @@ public final class TlsTurns implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster, connects its client and warms both up. The client keeps its certificate and its provider when others are added.
+     * Starts a cluster, connects its client and warms both up. The client keeps its certificate and its security provider when other
+     * clusters are added.
      *
      * @param place directory for the nodes' data
      */
@@ -68,7 +69,7 @@ public final class TlsTurns implements AutoCloseable {
             flags.add(Conscrypt.jvmFlag(logs));
         }
         final NodeProfile nodes = new NodeProfile(flags, profile.nodes().nodeProperties());
-        // Remove the provider before the next turn. Otherwise the JDK's TLS would use its ciphers.
+        // Remove the provider before the next turn. Otherwise the JDK's TLS would use Conscrypt's ciphers.
         final Runnable uninstall = encryption == Encryption.CONSCRYPT ? Conscrypt.install() : () -> {};
         final LoadPhases phases;
         try {

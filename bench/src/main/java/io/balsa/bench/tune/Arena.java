@@ -15,7 +15,7 @@ interface Arena {
      */
     TrialRecord measure(Phase phase, int round, Candidate candidate) throws IOException, InterruptedException;
 
-    /** Returns how the machine has disturbed the trials so far, one line each; empty if it was quiet. */
+    /** Returns how the machine has disturbed the trials so far, with one line for each remark. The list is empty if the machine was quiet. */
     default List<String> remarks() {
         return List.of();
     }

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A profile with changes.
+ * A profile with changes, which a search tries.
  *
  * @param name name that is unique within a search
- * @param changes new levels, by the name of the factor; empty for the profile itself
+ * @param changes new values (levels), by the name of the factor; empty for the profile itself
  */
 record Candidate(String name, Map<String, Level> changes) {
     /** Returns the unchanged profile. */

@@ -54,7 +54,7 @@ final class ClusterArena implements Arena, AutoCloseable {
     private int order;
 
     /**
-     * Creates an arena.
+     * Creates an arena, which runs trials.
      *
      * @param settings size and keys of the commands
      * @param files directory for raw latencies and the output of the nodes
@@ -82,7 +82,7 @@ final class ClusterArena implements Arena, AutoCloseable {
      * Measures the throughput of a profile in a closed loop.
      *
      * @return commands per second
-     * @throws IllegalStateException if it cannot be measured
+     * @throws IllegalStateException if the throughput cannot be measured
      */
     double capacity(final Candidate base) throws IOException, InterruptedException {
         return onCluster(base, "capacity", phases -> {
@@ -148,8 +148,8 @@ final class ClusterArena implements Arena, AutoCloseable {
 
     /**
      * Accepts an open loop that almost reached its rate. A normal run requires that 99% of the commands are answered before the end of the
-     * loop. But in a trial of a few seconds, a single stall at the end delays more than that. All commands are still answered, and their
-     * latencies include the delay, because they count from the intended time of sending.
+     * loop. But in a trial of a few seconds, a single stall at the end delays more than 1% of the commands. All commands are still
+     * answered, and their latencies include the delay, because they count from the intended time of sending.
      */
     private static void check(final LoadSpec spec, final LoadResult result) {
         final String failure = result.failure(0);
@@ -183,8 +183,8 @@ final class ClusterArena implements Arena, AutoCloseable {
     }
 
     /**
-     * Starts the cluster of a trial. The lock is held until all processes run. Otherwise, the shutdown hook could close a cluster while it
-     * starts, and miss some processes.
+     * Starts the cluster of a trial. This method holds the lock until all processes run. Otherwise, the shutdown hook could close a cluster
+     * while it starts, and miss some processes.
      */
     private BenchCluster start(final NodeProfile profile, final Path logs) throws IOException {
         synchronized (lock) {
@@ -223,7 +223,7 @@ final class ClusterArena implements Arena, AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (final IllegalStateException e) {
-            // The JVM is shutting down, and the hook runs already.
+            // The JVM is shutting down, and the hook is already running.
             return;
         }
     }

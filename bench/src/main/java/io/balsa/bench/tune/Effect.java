@@ -2,11 +2,11 @@ package io.balsa.bench.tune;
 
 /**
  * The effect of changing one factor, averaged over all settings of the other factors. Effects are natural logarithms of ratios of costs. 0
- * means no effect, and below 0 is better, for the throughput too.
+ * means no effect. A value below 0 is an improvement for every figure, including the throughput.
  *
- * @param factor its name
- * @param before its value in the profile
- * @param level its new value
+ * @param factor name of the factor
+ * @param before the factor's value in the profile
+ * @param level the factor's new value
  * @param trials number of trials used for the effect, with and without the change
  * @param throughput effect on the time per command, the inverse of the throughput
  * @param p999 effect on the 99.9th percentile

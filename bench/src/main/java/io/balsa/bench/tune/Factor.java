@@ -7,8 +7,8 @@ import java.util.List;
  *
  * @param name display name
  * @param meaning short description
- * @param flags regular expression of the JVM flags that its levels replace; empty for none
- * @param before display value in the profile
+ * @param flags regular expression for the JVM flags that a new value of this factor replaces; empty for none
+ * @param before the value in the profile, as text for display
  * @param alternatives other values, at least one, the most promising first
  */
 record Factor(String name, String meaning, String flags, String before, List<Level> alternatives) {}

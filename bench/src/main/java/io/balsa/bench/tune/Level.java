@@ -7,7 +7,7 @@ import java.util.Map;
  * A possible value of a factor.
  *
  * @param label display name
- * @param properties node settings that it changes, by key
- * @param flags JVM flags that it adds
+ * @param properties node settings that this value changes, by key
+ * @param flags JVM flags that this value adds
  */
 record Level(String label, Map<String, String> properties, List<String> flags) {}

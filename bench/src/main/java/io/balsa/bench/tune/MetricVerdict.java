@@ -5,7 +5,8 @@ import io.balsa.compare.verdict.Margin;
 import io.balsa.compare.verdict.Outcome;
 
 /**
- * The verdict of the confirmation on one figure. Estimates are changes of costs, so below 0 is better, for the throughput too.
+ * The verdict of the confirmation on one figure. Estimates are changes of costs. So a value below 0 is an improvement for every figure,
+ * including the throughput.
  *
  * @param metric the figure
  * @param outcome the verdict

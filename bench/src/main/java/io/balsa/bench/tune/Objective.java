@@ -37,7 +37,7 @@ public enum Objective {
             return Math.log(figures.cpuMicrosPerCommand());
         }
     },
-    /** All three with equal weight: the geometric mean of their ratios. */
+    /** All three figures with equal weight: the geometric mean of their ratios. */
     BALANCED("balanced", "mean of all three") {
         @Override
         double cost(final Figures figures) {
@@ -62,7 +62,10 @@ public enum Objective {
     /** Returns the cost: the logarithm of the value to minimise. */
     abstract double cost(Figures figures);
 
-    /** Returns a difference of costs as a change of the figure. {@code +4.7%} means more commands per second, or more time, than before. */
+    /**
+     * Returns a difference of costs as a change of the figure. For example, {@code +4.7%} means more commands per second for the
+     * throughput, and more time for the other figures.
+     */
     public String change(final double cost) {
         return Percent.signed(cost);
     }
@@ -77,7 +80,7 @@ public enum Objective {
         return figure;
     }
 
-    /** Returns the objective with a name. */
+    /** Returns the objective with the given name. */
     public static Optional<Objective> of(final String word) {
         return Arrays.stream(values()).filter(o -> o.word.equals(word)).findFirst();
     }

@@ -1,8 +1,8 @@
 package io.balsa.bench.tune;
 
 /**
- * Finds the Pareto front: all items that are not dominated. An item is dominated if another one is better in one figure and not worse in
- * any.
+ * Finds the Pareto front: all items that are not dominated. An item is dominated if another item is better in one figure, and not worse in
+ * any figure.
  */
 public final class ParetoFront {
     private ParetoFront() {}

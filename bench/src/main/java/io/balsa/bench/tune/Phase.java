@@ -6,6 +6,6 @@ public enum Phase {
     SCREEN,
     /** Finds the best combination of changes. */
     RACE,
-    /** Checks whether this combination is better than the profile. */
+    /** Checks whether the best combination is better than the profile. */
     CONFIRM
 }

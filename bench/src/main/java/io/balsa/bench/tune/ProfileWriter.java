@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes a candidate as a profile. Its README says what was changed, why, and for which machines this applies. */
+/** Writes a candidate as a profile. Its README says what was changed, why, and to which machines the result applies. */
 final class ProfileWriter {
     private static final String BENCH = "bench.properties";
 
@@ -34,8 +34,8 @@ final class ProfileWriter {
      * Writes a profile and replaces an existing one with the same name.
      *
      * @param circumstances circumstances of the search, as the end of a sentence
-     * @param reasons reasons why it is better, one line each
-     * @return its folder
+     * @param reasons reasons why the candidate is better, one line each
+     * @return the folder of the profile
      */
     Path write(final String name, final Candidate candidate, final String circumstances, final List<String> reasons)
             throws IOException {

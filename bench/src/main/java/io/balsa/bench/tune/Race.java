@@ -13,17 +13,17 @@ import org.apache.commons.statistics.descriptive.Median;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Successive elimination (Maron and Moore 1997, "The racing algorithm"). In each round, all candidates and the original profile run once.
- * After some rounds, a candidate that is significantly worse than the best one drops out. The remaining candidates get the time that it
- * would have used.
+ * Finds the best candidate by successive elimination (Maron and Moore 1997, "The racing algorithm"). In each round, all candidates and the
+ * original profile run once. After some rounds, a candidate that is significantly worse than the best one drops out. The remaining
+ * candidates then have more time for further rounds.
  *
  * <p>Candidates are compared round by round with Wilcoxon's signed-rank interval. The confidence level is low, so a good candidate may drop
- * out by chance. But winning the race is not enough to replace the profile; the confirmation decides this.
+ * out by chance. But winning the race is not enough to replace the profile. The next phase, the confirmation, makes that decision.
  */
 final class Race {
     private static final double CONFIDENCE = 0.8;
 
-    /** Penalty for a failed trial, added to the highest cost of its round. */
+    /** A failed trial gets the highest cost of its round, plus this penalty. */
     private static final double FAILED = Math.log(2);
 
     private final String base;
@@ -68,7 +68,7 @@ final class Race {
         return SignedRank.fewestPairs(CONFIDENCE);
     }
 
-    /** Returns the challengers that have not dropped out. */
+    /** Returns the challengers that have not dropped out. A challenger is any candidate except the profile. */
     List<String> running() {
         return runners.entrySet().stream()
                 .filter(runner -> runner.getValue().dropped == null)
@@ -149,7 +149,7 @@ final class Race {
         return Objects.requireNonNull(runners.get(name), name);
     }
 
-    /** Returns the estimated cost of a challenger minus the profile's. Below 0, the challenger is better. */
+    /** Returns the estimated cost of a challenger minus the profile's. If the result is below 0, the challenger is better. */
     double estimate(final String name) {
         return runner(name).estimate();
     }
@@ -165,7 +165,10 @@ final class Race {
         return runner(name).dropped;
     }
 
-    /** Returns the challenger for the confirmation; empty if none was better than the profile. */
+    /**
+     * Returns the challenger that has won, and that the confirmation will check. The result is empty if no challenger was better than the
+     * profile.
+     */
     Optional<String> winner() {
         return Optional.of(leader()).filter(name -> !name.equals(base));
     }

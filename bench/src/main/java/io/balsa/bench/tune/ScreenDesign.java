@@ -10,11 +10,12 @@ import java.util.stream.IntStream;
 
 /**
  * Decides which changes are tried together (Plackett and Burman 1946, "The design of optimum multifactorial experiments"). A block has
- * twelve trials, and each factor is changed in six of them. Every other factor is changed in three of these six, and in three of the other
- * six. So the effect of a factor is the difference between two means of six trials, and the effects of all others cancel out.
+ * twelve trials, and each factor is changed in six of them. Each of the other factors is changed in three of these six trials, and in three
+ * of the other six. So the effect of a factor is the difference between two means of six trials. In this difference, the effects of all
+ * other factors cancel out.
  *
- * <p>The effects of pairs of factors do not cancel out. One third of each such effect is added to the effect of every other factor. Each
- * block assigns the factors to random columns, so that two blocks do not have the same errors.
+ * <p>The joint effects of pairs of factors do not cancel out. One third of each joint effect is added to the effect of every other factor.
+ * Each block assigns the factors to random columns of the design, so that two blocks do not have the same errors.
  */
 final class ScreenDesign {
     /** Number of trials in a block. */

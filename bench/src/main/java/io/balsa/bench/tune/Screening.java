@@ -13,19 +13,22 @@ import org.apache.commons.statistics.distribution.TDistribution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of the screen: the effect of each change, and the noise of the effects.
+ * The results of the screen, which is the first phase of a search: the effect of each change, and the noise of the effects.
  *
  * <p>The design has no repeated trials, so the noise is estimated from the effects themselves (Lenth 1989, "Quick and easy analysis of
  * unreplicated factorials"). Most changes have almost no effect, so the median size of all effects shows the size of the noise.
  *
  * @param effects effects of the alternatives that were tried, by block and factor
  * @param error standard error of an effect, on the same logarithmic scale
- * @param margin noise threshold: each larger effect is real, with 95% confidence
+ * @param margin noise threshold: an effect above this value is real, with 95% confidence
  */
 record Screening(List<Effect> effects, double error, double margin) {
     private static final double CONFIDENCE = 0.95;
 
-    /** Constant of Lenth's method. Effects larger than this number of errors are not noise, and are left out of its estimate. */
+    /**
+     * Constant of Lenth's method. An effect that exceeds this many standard errors is not noise. It is left out of the estimate of the
+     * noise.
+     */
     private static final double TRIMMED = 2.5;
 
     private static final double NORMAL_MEDIAN = 1.5;
@@ -33,7 +36,7 @@ record Screening(List<Effect> effects, double error, double margin) {
     /** Cost of a change that makes trials fail: the same as if everything took twice as long. */
     private static final double FAILED = Math.log(2);
 
-    /** Minimum number of failed trials before a change is blamed. All of them must contain the change. */
+    /** A change counts as the cause of failures if at least this many trials failed, and all of them contain the change. */
     private static final int NO_ACCIDENT = 3;
 
     /**
@@ -95,8 +98,8 @@ record Screening(List<Effect> effects, double error, double margin) {
     }
 
     /**
-     * Returns the effect of a change in one block. Failed trials are ignored, because most of their changes did not cause the failure. If a
-     * failure counted as a bad result, a harmless change that is part of two failed trials would look much worse than the noise.
+     * Returns the effect of a change in one block. Failed trials are ignored, because most of their changes did not cause the failure.
+     * Suppose that a failure counted as a bad result. A harmless change that is part of two failed trials would then look clearly harmful.
      */
     private static double effectInBlock(final List<Trial> members, final Factor factor, final Objective objective) {
         final double[] changed = costs(members, factor, true, objective);
@@ -144,7 +147,7 @@ record Screening(List<Effect> effects, double error, double margin) {
      * Combines the changes that helped: the best one alone, the best two together, and so on.
      *
      * <p>Changes that gained less than one standard error are left out, because a tuned profile with unimportant changes is hard to read.
-     * If no other changes are left, the best one is still tried.
+     * The best change is always tried, even if it gained less.
      *
      * @param most highest number of candidates, at least 1
      */

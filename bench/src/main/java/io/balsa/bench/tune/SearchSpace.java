@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 /**
  * A profile, and the changes that a search may make to it on a machine.
  *
- * <p>The profile's current value of a setting is not tried again. Spinning threads are tried only if each of them has its own core.
- * Otherwise, three spinning nodes block each other.
+ * <p>The profile's current value of a setting is not tried again. Spinning threads are tried only if the machine has a core for each of
+ * them. Otherwise, three spinning nodes block each other.
  *
  * <p>{@code threading.mode} also decides how a node syncs: on a separate thread, or within the duty cycle, which then waits. How the log
  * writes to the device is not a setting, because the log implements only the fastest method. {@link io.balsa.log} explains the choice, and
  * {@code WriteWayBenchmark} measures the alternatives on this machine.
  */
 public final class SearchSpace {
-    /** Number of busy threads: the duty cycle and the sync of each node, and two threads of the load. */
+    /** Number of busy threads: the duty cycle and the sync thread of each node, and two threads of the load. */
     private static final int CORES_TO_SPIN = 2 * ProcessCluster.SIZE + 2;
 
     private static final String COLLECTOR = "-XX:[+-]Use\\w+GC";
@@ -84,7 +84,7 @@ public final class SearchSpace {
         return factors.size();
     }
 
-    /** Returns the factor with a name. */
+    /** Returns the factor with the given name. */
     Factor factor(final String name) {
         return factors.stream()
                 .filter(factor -> factor.name().equals(name))
@@ -106,7 +106,7 @@ public final class SearchSpace {
         return new NodeProfile(flags, properties);
     }
 
-    /** Adds a factor with JVM flags. It has at most two alternatives, because each one needs trials. */
+    /** Adds a factor with JVM flags. The factor gets at most two alternative values, because each value needs its own trials. */
     private void flag(
             final String name,
             final String meaning,
@@ -129,7 +129,7 @@ public final class SearchSpace {
                         .toList()));
     }
 
-    /** Adds a factor that sets several node settings to the same value. It has at most two alternatives. */
+    /** Adds a factor that sets several node settings to the same value. The factor gets at most two alternative values. */
     private void values(
             final String name, final String meaning, final List<String> keys, final String... alternatives) {
         final List<Level> levels = new ArrayList<>();

@@ -17,13 +17,16 @@ record TrialLoad(int outstanding, double warmupSeconds, double closedSeconds, do
     private static final double OPEN_SHARE = 0.35;
     private static final double UNMEASURED = 0.2;
 
-    /** Target number of trials. More trials are better than longer ones, if each trial is warm and long enough to show high latencies. */
+    /**
+     * Target number of trials. Many short trials are better than a few long trials. But each trial must be long enough to warm up, and to
+     * show high latencies.
+     */
     private static final double TRIALS = 70;
 
     private static final double SHORTEST = 3.5;
     private static final double LONGEST = 36;
 
-    /** Returns the load of a trial, so that a search of the given minutes has enough trials. */
+    /** Returns the load of a trial. The load is short enough that a search of the given duration has time for enough trials. */
     static TrialLoad of(final double minutes, final int outstanding) {
         final double seconds =
                 Math.max(SHORTEST, Math.min(LONGEST, 60 * minutes / TRIALS - ClusterArena.OVERHEAD_SECONDS));

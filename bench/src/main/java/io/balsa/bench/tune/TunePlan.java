@@ -4,14 +4,17 @@ package io.balsa.bench.tune;
  * Divides the available time between the phases of a search.
  *
  * @param trialSeconds duration of one trial
- * @param screenBlocks number of blocks with {@link ScreenDesign#TRIALS} trials; failed trials run once more, in addition to the plan
+ * @param screenBlocks number of blocks in the screen, each with {@link ScreenDesign#TRIALS} trials; failed trials run once more, in
+ *     addition to the plan
  * @param raceTrials number of trials in the race, including those of the profile
  * @param challengers number of challengers at the start of the race
- * @param confirmBlocks lowest number of blocks with three trials; trials that the race does not need are added
+ * @param confirmBlocks lowest number of blocks in the confirmation, each with three trials; the confirmation also gets the trials that the
+ *     race does not need
  */
 public record TunePlan(double trialSeconds, int screenBlocks, int raceTrials, int challengers, int confirmBlocks) {
     /**
-     * Highest number of blocks. A second block tries the second alternatives. More blocks would add too little information for their cost.
+     * Highest number of blocks in the screen. The second block tries the second alternative value of each factor. More blocks would add too
+     * little information for their cost.
      */
     private static final int MOST_SCREEN_BLOCKS = 2;
 
@@ -26,7 +29,7 @@ public record TunePlan(double trialSeconds, int screenBlocks, int raceTrials, in
     /**
      * Creates the plan.
      *
-     * @param seconds available time; if it is too short for a decision, the plan takes longer
+     * @param seconds available time; if it is too short for a decision, the plan exceeds this time
      */
     public static TunePlan of(final double seconds, final double trialSeconds) {
         final int trials = (int) (seconds / trialSeconds);

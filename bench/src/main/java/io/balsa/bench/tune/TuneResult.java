@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param winner winner of the race; null if none was better than the profile
  * @param verdicts verdicts of the confirmation; empty without a winner
  * @param better whether the winner should replace the profile
- * @param reasons reasons as text, the decisive one first
+ * @param reasons reasons as text, starting with the decisive reason
  */
 record TuneResult(
         Screening screening,

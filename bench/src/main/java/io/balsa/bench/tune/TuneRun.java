@@ -20,8 +20,8 @@ import java.util.List;
  */
 public final class TuneRun {
     /**
-     * Rate of the open loop as a share of the profile's throughput in a closed loop. The cluster is busy, but not saturated, even if a
-     * shared machine temporarily runs at half its speed.
+     * Rate of the open loop as a share of the profile's throughput in a closed loop. At this rate, the cluster is busy but not saturated.
+     * That holds even if a shared machine temporarily runs at half its speed.
      */
     private static final double RATE_SHARE = 0.3;
 
@@ -121,7 +121,7 @@ public final class TuneRun {
         return keep(space, load, rate, result, reasons);
     }
 
-    /** Rounds a rate to two digits, to make it readable. */
+    /** Rounds a rate to two significant digits, to make it readable. */
     static int roundRate(final double rate) {
         final double step = Math.pow(10, Math.max(0, Math.floor(Math.log10(Math.max(1, rate))) - 1));
         return (int) Math.max(1, Math.round(Math.rint(rate / step) * step));
@@ -178,7 +178,7 @@ public final class TuneRun {
                 space.profile(candidate).jvmArguments());
     }
 
-    /** Returns a sentence with the circumstances of the search. */
+    /** Returns the circumstances of the search, as the end of a sentence. */
     private String circumstances() {
         return "tuned by `scripts/bench tune --objective " + request.objective().word() + "` on "
                 + environment.cpuModel() + ", " + environment.cores() + " cores, "

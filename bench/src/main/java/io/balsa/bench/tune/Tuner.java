@@ -44,7 +44,7 @@ final class Tuner {
     }
 
     /**
-     * Searches.
+     * Runs the search.
      *
      * @throws IllegalStateException if nothing could be measured
      */
@@ -95,8 +95,8 @@ final class Tuner {
             for (final Candidate candidate : ScreenDesign.block(space.factors(), block, random)) {
                 TrialRecord trial = arena.measure(Phase.SCREEN, block + 1, candidate);
                 if (trial.figures() == null) {
-                    // Run a failed trial again. A missing trial makes every effect of its block less exact, which is
-                    // worse than the cost of one trial.
+                    // Run a failed trial again. A missing trial makes every effect of its block less exact. That is
+                    // worse than the time for one more trial.
                     trial = arena.measure(Phase.SCREEN, block + 1, candidate);
                 }
                 trials.add(new Screening.Trial(block, candidate, trial.figures()));
@@ -105,7 +105,7 @@ final class Tuner {
         return Screening.of(space.factors(), trials, objective);
     }
 
-    /** Runs rounds until the race is decided or no trials are left. Returns the number of rounds. */
+    /** Runs rounds until the race is decided or no trials are left. Returns the number of trials that were run. */
     private int run(final Race race, final List<Candidate> challengers, final int trials)
             throws IOException, InterruptedException {
         int spent = 0;

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One search, saved as {@code tuning.json}. These fields are the file's format. A test checks that results/README.md documents each of
- * them.
+ * One search, saved as {@code tuning.json}. The fields of this record define the file's format. A test checks that results/README.md
+ * documents each of them.
  *
  * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
  * @param id name of the search's directory
@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param name name of the profile to write
  * @param load load of each trial
  * @param screenError standard error of an effect
- * @param screenMargin noise threshold of the screen: a larger effect is real
+ * @param screenMargin noise threshold of the screen: a larger effect counts as real
  * @param winner winner of the race; null if there was none
- * @param verdicts verdicts of the confirmation, the one on the objective first; empty without a winner
+ * @param verdicts verdicts of the confirmation, starting with the verdict on the objective; empty without a winner
  * @param promoted whether the winner is better than the profile; if so, it was written as a new profile
- * @param reasons reasons as text, the decisive one first
+ * @param reasons reasons as text, starting with the decisive reason
  * @param written folder of the new profile; null if none was written
  * @param before node settings of the profile
  * @param after node settings of the winner; without a winner, the same as {@code before}

@@ -1,31 +1,36 @@
 /**
- * Searches for node settings and JVM flags that are better than a profile's on a machine, and checks that the difference is significant.
+ * Searches for node settings and JVM flags that work better on this machine than those of a given profile. Then it checks that the
+ * difference is significant.
+ *
+ * <p>A <em>factor</em> is a setting or flag that the search may change, and a <em>level</em> is one of its values. A <em>candidate</em> is
+ * the profile with some changes. A search has three phases: the <em>screen</em>, the <em>race</em> and the <em>confirmation</em>.
  *
  * <pre>
  *   {@link io.balsa.bench.tune.Tuner}
  *     SearchSpace, Factor, Level   the possible changes
  *     ScreenDesign, Screening      screen: the effect of each change, with a Plackett-Burman design
- *     Race                         race: combinations of the changes that helped, in rounds; significantly worse ones drop out
- *     Confirmation                 confirmation: compares the best one with the profile, and the profile with itself
+ *     Race                         race: combinations of the changes that helped, in rounds; significantly worse combinations drop out
+ *     Confirmation                 confirmation: compares the best combination with the profile, and the profile with itself
  *     Arena                        runs trials: ClusterArena, or a simulated one in tests
  *   TuneRun                        a search on this machine
  *   TuningDirectory, ProfileWriter the result files
  * </pre>
  *
- * <p><b>A trial</b> is a new cluster of three processes with a candidate's settings. It starts with a warm-up, until the hot code is
- * compiled. Then a closed loop measures the commands per second. Last, an open loop measures p99.9 and the processor time, at 30% of the
- * profile's throughput. This rate is measured once and is the same for all candidates, so all of them do the same work. Only these three
- * figures of a trial are used. All statistical tests compare whole trials.
+ * <p><b>A trial</b> is a new cluster of three processes with a candidate's settings. The trial starts with a warm-up, which lasts until the
+ * hot code is compiled. Then a closed loop measures the commands per second. Last, an open loop measures p99.9 and the processor time, at
+ * 30% of the profile's throughput. This rate is measured once and is the same for all candidates, so all candidates do the same work. Only
+ * these three figures of a trial are used. All statistical tests compare whole trials.
  *
  * <p><b>Why three phases.</b> In the screen, every trial gives information about every factor. Testing one change at a time would need six
- * times as many trials for the same certainty. But the screen cannot separate a factor from pairs of other factors, so it only proposes
- * changes. The race then compares whole combinations. The winner of a race may have won partly by luck. So it is measured again, and only
- * these new trials count for the verdict ({@link io.balsa.compare.verdict.Question}). The speed of a machine drifts. So the candidates of a
- * round take turns in random order, and are compared round by round.
+ * times as many trials for the same certainty. But the screen cannot separate the effect of one factor from the joint effects of pairs of
+ * other factors. So the screen only proposes changes. The race then compares whole combinations. The winner of a race may have won partly
+ * by luck. So the winner is measured again, and only these new trials count for the verdict ({@link io.balsa.compare.verdict.Question}).
+ * The speed of a machine changes over time. So the candidates of a round take turns in random order, and are compared round by round.
  *
- * <p><b>What the search never changes.</b> It keeps the profile's {@code sync.policy}, because syncing before an answer is a guarantee and
- * not a matter of tuning. But it does change how a node syncs: on a separate thread or within the duty cycle, and whether the leader waits
- * for its own sync. Timeouts are not searched either, because a load without faults cannot show which ones are good.
+ * <p><b>What the search never changes.</b> The search keeps the profile's {@code sync.policy}, because syncing before an answer is a
+ * guarantee and not a matter of tuning. But the search does try whether a node syncs on a separate thread or within the duty cycle. It also
+ * tries whether the leader waits for its own sync. The search never changes timeouts, because a load without faults cannot show which
+ * timeouts are good.
  *
  * <p>The result of a search depends only on its trials and a seed. Threading: one thread. Errors: {@link java.io.IOException} if results
  * cannot be written. A failed trial is a result and not an error.

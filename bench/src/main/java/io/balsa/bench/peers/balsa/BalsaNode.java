@@ -33,7 +33,8 @@ final class BalsaNode {
             // A recovery must read and apply the whole log.
             config.set(NodeSetting.SNAPSHOT_ENTRIES, 0);
         } else {
-            // A short log reuses its files, as a node does after its first gigabytes with the default settings.
+            // Keep the log short, so that it soon reuses its files. With the default settings, a node does this only
+            // after its first gigabytes.
             config.set(NodeSetting.SNAPSHOT_LOG_BYTES, NodeSetting.SEGMENT_BYTES.defaultValue())
                     .set(NodeSetting.LOG_TAIL_ENTRIES, 0);
         }

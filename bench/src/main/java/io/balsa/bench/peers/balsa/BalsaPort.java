@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  * A client of Balsa that sends commands without waiting for answers. Its sequence numbers increase by one with each command, like the tags.
  */
 final class BalsaPort implements PeerClient, ReplyHandler {
-    /** Limit for the outstanding commands of all clients together. Large commands need a larger buffer than the client's default. */
+    /**
+     * Limit for the outstanding commands of all clients together. For large commands, the clients also get a larger buffer than the
+     * default.
+     */
     private static final int MAX_OUTSTANDING = 1 << 14;
 
     private static final int RETAINED_COMMANDS = 512;

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Balsa with its default settings, except for a shorter log. */
 public final class BalsaSystem implements PeerSystem {
-    /** Its name on the command line. */
+    /** The name of this system on the command line. */
     public static final String NAME = "balsa";
 
     static final long CLUSTER_ID = 1;

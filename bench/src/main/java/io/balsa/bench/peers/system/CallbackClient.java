@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Base class of clients that receive answers on the system's own threads. It passes the answers to the load's thread. This step is included
- * in the latency, as for every caller that waits for a future.
+ * Base class of clients that receive answers on the system's own threads. It passes the answers to the load's thread. The measured latency
+ * includes this step. Every caller that waits for a future has the same cost.
  */
 public abstract class CallbackClient implements PeerClient {
     private static final long NO_TAG = -1;

@@ -11,9 +11,9 @@ public final class JvmCommand {
             "-Xmx1g",
             // The collector that a JVM selects by default on a server.
             "-XX:+UseG1GC",
-            // The JVM writes its own statistics to a memory-mapped file, and such a write can wait for the disk.
+            // Without this flag, the JVM writes statistics to a memory-mapped file. That write can wait for the disk.
             "-XX:+PerfDisableSharedMem",
-            // Otherwise, a selector allocates memory for each ready socket whose descriptor is above 127.
+            // Without this flag, a selector allocates memory for each ready socket whose descriptor is above 127.
             "-Djava.lang.Integer.IntegerCache.high=16384",
             "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
             "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",

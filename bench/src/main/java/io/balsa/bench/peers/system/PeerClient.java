@@ -4,7 +4,7 @@ import io.balsa.bench.load.CommandPort;
 
 /** A client of a measured system. The tags of its commands start at 0. Threading: see {@link CommandPort}. */
 public interface PeerClient extends CommandPort, AutoCloseable {
-    /** Returns the current leader as a node number from 0. May send a request to find it. */
+    /** Returns the current leader as a node number; numbers start at 0. This method may send a request to find the leader. */
     int leader();
 
     @Override

@@ -14,8 +14,10 @@ import java.util.stream.IntStream;
  *
  * @param nodes number of nodes, 3 or more
  * @param clients number of clients that are open at the same time
- * @param durable whether a node syncs a command to its disk before it acknowledges it; otherwise the folder is in memory, and nothing is synced to a disk
- * @param killsNodes whether nodes will be killed. The election timeout is then {@link #ELECTION_TIMEOUT_MS}; otherwise it is the system's default
+ * @param durable whether a node syncs a command to its disk before it acknowledges the command. If false, the folder is in memory, and nothing is
+ *     synced to a disk.
+ * @param killsNodes whether nodes will be killed. If so, the election timeout is {@link #ELECTION_TIMEOUT_MS}. Otherwise each system uses its default
+ *     timeout.
  * @param folder empty folder for the data of all nodes
  * @param buffers empty folder in memory, for buffers that processes on one machine share; its contents may be lost
  * @param firstPort first port in a block of free ports, with {@value #PORTS_PER_NODE} for each node

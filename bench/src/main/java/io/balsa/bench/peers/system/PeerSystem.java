@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * A replicated system that can be measured.
  *
- * <p>Its state machine counts commands. It answers a command after applying it, with the command's first 8 bytes and the count. A store
- * with its own state machine answers in its own format.
+ * <p>The system's state machine counts commands. After it has applied a command, it answers with the command's first 8 bytes and the count.
+ * A store with its own state machine answers in its own format.
  *
  * <p>Each node runs as a separate process on the loopback network. Threading: one thread.
  */
@@ -22,18 +22,19 @@ public interface PeerSystem {
     String title();
 
     /**
-     * Returns the command that runs a node until it is killed. The node finds an empty folder and creates the cluster with the others.
+     * Returns the command that runs a node until it is killed. At its first start, the node has an empty folder, and creates the cluster
+     * together with the other nodes.
      *
      * @param node number of the node, from 0
      */
     List<String> nodeCommand(PeerSetup setup, int node);
 
     /**
-     * Opens a client and waits until a leader accepts its commands. Many clients may be open at the same time. Threading: any thread;
-     * several threads may call this at the same time.
+     * Opens a client and waits until a leader accepts its commands. Many clients may be open at the same time. Threading: any thread.
+     * Several threads may call this method at the same time.
      *
      * @param commandBytes size of each command, at least 16
-     * @throws IllegalStateException if it finds no leader within {@link PeerSetup#CONNECT_TIMEOUT}
+     * @throws IllegalStateException if the client finds no leader within {@link PeerSetup#CONNECT_TIMEOUT}
      */
     PeerClient connect(PeerSetup setup, int commandBytes);
 }

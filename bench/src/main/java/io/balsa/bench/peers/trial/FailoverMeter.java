@@ -53,7 +53,7 @@ final class FailoverMeter implements CommandPort.AnswerHandler {
         }
     }
 
-    /** Sends commands at fixed times until one that was sent after the kill is answered. */
+    /** Sends commands at fixed times until the time limit, or until a command that was sent after the kill is answered. */
     private void send(final ArrivalTimes due, final long untilNs) {
         long nextNs = due.nextNs();
         long nowNs = System.nanoTime();

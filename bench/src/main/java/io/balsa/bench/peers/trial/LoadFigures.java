@@ -6,15 +6,15 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of one load on one system in one round. If nodes were killed, the latency is the time until the next command was answered, and
- * the rate, the processor times and the shares are 0.
+ * The results of one load on one system in one round. If nodes were killed, the latency is the time until the next command was answered. The
+ * rate, the processor times and the shares are then 0.
  *
  * @param failure why the results are not reliable, such as a missed rate; null if there was no problem
- * @param commandsPerSecond answered in the measured part
+ * @param commandsPerSecond commands answered per second in the measured part
  * @param latency time from when a command should have been sent until the load's thread received its answer; null if no command was
  *     answered
- * @param nodeMicrosPerCommand processor time of all nodes
- * @param clientMicrosPerCommand processor time of the client's process
+ * @param nodeMicrosPerCommand processor time of all nodes for one command
+ * @param clientMicrosPerCommand processor time of the client's process for one command
  * @param refusedShare share of the machine's processor time that its host or a quota withheld
  * @param otherShare share of the machine's processor time that other programs used
  * @param nodeBytes mean resident memory of the nodes before they were killed; 0 for other loads, or if the system does not report it

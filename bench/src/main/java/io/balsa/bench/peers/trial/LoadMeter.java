@@ -65,8 +65,8 @@ final class LoadMeter {
     /**
      * Runs a load and measures it.
      *
-     * @param clients the clients that share it
-     * @param name name of the file of its latencies
+     * @param clients the clients that share the load
+     * @param name name of the file for the load's latencies
      * @throws IOException if that file cannot be written
      * @throws InterruptedException if the thread is interrupted
      */
@@ -124,7 +124,7 @@ final class LoadMeter {
         return parts.size() == 1 ? parts.get(0) : new JointLoad(parts);
     }
 
-    /** Returns a port for each thread. There are no more threads than processors, because each one may poll all the time. */
+    /** Returns a port for each thread. There are no more threads than processors, because each thread may poll all the time. */
     private static List<CommandPort> ports(final List<PeerClient> clients) {
         final int threads = Math.min(clients.size(), Runtime.getRuntime().availableProcessors());
         final List<CommandPort> ports = new ArrayList<>();
@@ -146,7 +146,7 @@ final class LoadMeter {
                 System.currentTimeMillis() + untilMeasuredMs);
     }
 
-    /** Waits for a given time, or until the load fails. */
+    /** Waits until a given time, or until the load fails. */
     private static void await(final Future<?> load, final long untilNs)
             throws InterruptedException, ExecutionException {
         try {

@@ -24,8 +24,8 @@ final class NodeProcesses implements AutoCloseable {
     /**
      * Starts all nodes, without waiting until they accept commands.
      *
-     * @param logs folder for their output
-     * @throws IOException if one cannot be started
+     * @param folder folder for the output of the nodes
+     * @throws IOException if a node cannot be started
      */
     void start(final PeerSystem system, final PeerSetup setup, final Path folder, final String key) throws IOException {
         for (int node = 0; node < setup.nodes(); node++) {
@@ -75,7 +75,7 @@ final class NodeProcesses implements AutoCloseable {
         processes.get(node).destroyForcibly();
     }
 
-    /** Kills all nodes and waits until their processes have ended. They can start again with the same data. */
+    /** Kills all nodes and waits until their processes have ended. The nodes can start again with the same data. */
     synchronized void killAll() {
         processes.forEach(Process::destroyForcibly);
         processes.forEach(process -> process.onExit().join());

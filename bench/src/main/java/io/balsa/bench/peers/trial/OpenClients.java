@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * The clients of one load. Several of them connect at the same time, because each one mostly waits for the cluster.
+ * The clients of one load. Several of them connect at the same time, because a connecting client mostly waits for the cluster.
  *
  * <p>Threading: one owner.
  */

@@ -6,15 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Binds a process to the thread that starts it. The kernel kills the process when that thread ends, even if its JVM gets SIGKILL. Without
- * the program {@code setpriv}, the process survives.
+ * Binds a process to the thread that starts it. The kernel kills the process when that thread ends, even if the thread's JVM gets SIGKILL.
+ * This needs the program {@code setpriv}. If the program is missing, the process keeps running.
  */
 public final class OwnedCommand {
     private static final Path SETPRIV = Path.of("/usr/bin/setpriv");
 
     private OwnedCommand() {}
 
-    /** Returns the command with this binding. The command keeps its process id. */
+    /**
+     * Returns a command that runs the given command with this binding. No additional process is created, so the process id is that of the
+     * given command.
+     */
     public static List<String> of(final List<String> command) {
         final List<String> owned = new ArrayList<>();
         if (Files.isExecutable(SETPRIV)) {

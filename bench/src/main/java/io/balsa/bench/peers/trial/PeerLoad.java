@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param outstanding outstanding commands of a closed loop, 0 for an open one
  * @param ratePerSecond rate of an open loop, 0 for a closed one
  * @param commandBytes size of each command
- * @param killsLeader whether the leader is killed during the load; then only the time until the next answered command is measured
- * @param logMegabytes size of the log that the nodes recover after all of them were killed; then only the time from their start until the
- *     next answered command is measured. 0 for other loads
- * @param store what the load does in a key-value store, whose values then have the size of a command; null if it sends plain commands
+ * @param killsLeader whether the leader is killed during the load. If so, only the time until the next answered command is measured.
+ * @param logMegabytes size of the log that the nodes must recover after all of them were killed; 0 for other loads. Such a load measures
+ *     only the time from the restart until the next answered command.
+ * @param store what the load does in a key-value store; null if the load sends plain commands. The values in the store have the size of a
+ *     command.
  */
 public record PeerLoad(
         int outstanding,
@@ -51,7 +52,10 @@ public record PeerLoad(
         return new PeerLoad(outstanding, 0, valueBytes, false, 0, store);
     }
 
-    /** Returns a name such as {@code closed-256-256b}, which is unique among the loads of a run. Its files have the same name. */
+    /**
+     * Returns a name such as {@code closed-256-256b}. The name is unique among the loads of a run. The files of the load are named after
+     * it.
+     */
     public String key() {
         if (store != null) {
             return store.key();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class RecoveryMeter implements CommandPort.AnswerHandler {
     private static final long BYTES_PER_MEGABYTE = 1 << 20;
     private static final long MAX_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    /** Without an answer for this time, the trial fails. */
+    /** The trial fails if no answer arrives for this long. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
 
     private final PeerSystem system;
@@ -35,7 +35,7 @@ final class RecoveryMeter implements CommandPort.AnswerHandler {
     /**
      * Creates a meter.
      *
-     * @param nodes started
+     * @param nodes the nodes, which must already be running
      * @param logs folder for the output of the nodes
      * @param key name of the trial
      */
@@ -67,7 +67,7 @@ final class RecoveryMeter implements CommandPort.AnswerHandler {
         return LoadFigures.ofRecovery(load, answeredNs - startNs, nodeBytes);
     }
 
-    /** Sends commands with a new client until a number of them is answered. */
+    /** Sends commands with a new client until the given number of commands has been answered. */
     private void send(final PeerLoad load, final long count) {
         sentCount = 0;
         answeredCount = 0;

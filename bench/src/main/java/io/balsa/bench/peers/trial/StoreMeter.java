@@ -17,7 +17,7 @@ final class StoreMeter {
     private final TrialPlan plan;
     private final Path output;
 
-    /** @param nodes started */
+    /** @param nodes the nodes, which must already be running */
     StoreMeter(final StoreSystem system, final NodeProcesses nodes, final TrialPlan plan) {
         this.system = system;
         this.nodes = nodes;
@@ -54,7 +54,10 @@ final class StoreMeter {
         }
     }
 
-    /** Uses a new cluster. Otherwise, the system that was faster in the earlier loads would have more history to keep and to recover. */
+    /**
+     * Measures recovery, on a new cluster. On the old cluster, the system that was faster in the earlier loads would have more history to
+     * keep and to recover.
+     */
     private LoadFigures recover(final PeerSetup setup, final PeerLoad load) throws IOException {
         final Path logs = output.resolve("nodes");
         nodes.killAll();

@@ -29,7 +29,8 @@ public final class Trial {
     }
 
     /**
-     * Runs a plan and then exits, even after an error, because the clients of some systems leave threads behind.
+     * Runs a plan and then exits, even after an error. The explicit exit is needed because the clients of some systems leave threads
+     * running.
      *
      * @param arguments file of the plan, and file for the results
      */
@@ -71,7 +72,7 @@ public final class Trial {
         throw new IllegalArgumentException("no such system on the class path: name=" + name);
     }
 
-    /** Returns the error, or null. */
+    /** Measures a system. Returns the error, or null if there was none. */
     private @Nullable String measure(final PeerSystem system) throws InterruptedException {
         final NodeProcesses nodes = new NodeProcesses();
         final Thread hook = new Thread(nodes::close, "end-nodes");
@@ -117,7 +118,10 @@ public final class Trial {
         out.println(words(figures));
     }
 
-    /** Runs every load for a short time. A JVM compiles code again when the load changes, and this takes more processor time than the commands. */
+    /**
+     * Runs every load for a short time. A JVM compiles code again when the load changes. This compilation takes more processor time than the
+     * commands themselves.
+     */
     private void warmUp(final PeerSystem system, final PeerSetup setup) throws InterruptedException {
         for (final PeerLoad load : plan.loads()) {
             if (load.logMegabytes() == 0) {

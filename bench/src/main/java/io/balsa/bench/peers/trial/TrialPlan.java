@@ -11,7 +11,7 @@ import java.util.List;
  * @param clients number of clients that share each load
  * @param durable whether nodes sync before they acknowledge
  * @param loads loads to run, in this order
- * @param firstWarmupSeconds warm-up of all JVMs, which the loads share
+ * @param firstWarmupSeconds length of the first warm-up of all JVMs; this time is divided among the loads
  * @param warmupSeconds warm-up of each load
  * @param seconds measured duration of each load
  * @param folder empty folder for the nodes' data; the caller deletes it
@@ -33,7 +33,7 @@ public record TrialPlan(
         String output) {
     static final Schema<TrialPlan> SCHEMA = new Schema<>(TrialPlan.class, "plan of a trial", 1);
 
-    /** Returns a name that is unique among the trials of a run. Its files have the same name. */
+    /** Returns a name that is unique among the trials of a run. The files of the trial are named after it. */
     public String key() {
         return system + "-" + round;
     }

@@ -1,6 +1,6 @@
 /**
- * Measures one system under every load. {@link io.balsa.bench.peers.trial.Trial} starts new nodes. It runs in a separate process, whose
- * class path contains the system's adapter.
+ * Measures one system under every load. One such measurement is a <em>trial</em>. {@link io.balsa.bench.peers.trial.Trial} starts new nodes
+ * for it. Each trial runs in a separate process, whose class path contains the system's adapter.
  *
  * <pre>
  *   {@link io.balsa.bench.peers.trial.TrialPlan}    the plan of a trial, a file written by the run
@@ -8,7 +8,7 @@
  *   NodeProcesses                                   the nodes, and their processor time
  *   LoadMeter                                       runs one load and measures it
  *     OpenClients                                   the clients of a load
- *     ClientGroup                                   those that share a thread
+ *     ClientGroup                                   the clients that share a thread
  *   FailoverMeter, RecoveryMeter                    kill the leader, or all nodes, and measure the time until the next answer
  *   {@link io.balsa.bench.peers.trial.PeerTrial}  the results, a file read by the run
  *     {@link io.balsa.bench.peers.trial.LoadFigures}

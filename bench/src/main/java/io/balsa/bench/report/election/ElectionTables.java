@@ -26,7 +26,7 @@ public final class ElectionTables {
         this.record = record;
     }
 
-    /** The figures named in the paper's text, and the same figures of every curve. */
+    /** Returns the values that the paper's text names, and the corresponding values of every curve. */
     public Table keyFigures() {
         final List<String> columns = new ArrayList<>(List.of("<figure", "the paper says"));
         record.curves().forEach(curves -> columns.add(curves.name()));

@@ -4,7 +4,7 @@ import io.balsa.compare.report.Format;
 import java.util.Arrays;
 
 /**
- * Balsa's advantage over a peer: the ratio of one figure in each round where both systems have it.
+ * Balsa's advantage over another system (a peer) in one figure. There is one ratio for each round in which both systems have this figure.
  *
  * @param ratios the ratios, ascending; above 1 if Balsa was better
  */
@@ -17,7 +17,7 @@ record Advantage(double[] ratios) {
         PEER,
         /** Balsa was better in some rounds, and the peer in others. */
         OPEN,
-        /** No round has both figures. */
+        /** There is no round in which both systems have the figure. */
         UNKNOWN
     }
 

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 
-/** The most important figures, with one column for each system. It is used on the terminal, in the page and in a README. */
+/** The most important figures, with one column for each system. The table is used on the terminal, in the page and in a README. */
 public final class HeadlineTable {
     private static final String NONE = "-";
 

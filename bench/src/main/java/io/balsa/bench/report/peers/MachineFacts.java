@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/** Describes the machine of a run, because it affects which system is faster. Systems that poll suffer most if processor time is scarce. */
+/**
+ * Describes the machine of a run, because the machine affects which system is faster. Systems that poll suffer most if processor time is
+ * scarce.
+ */
 final class MachineFacts {
     private static final double PERCENT = 100;
     private static final double NS_PER_MS = 1e6;
@@ -31,7 +34,7 @@ final class MachineFacts {
                         String.join("; ", disturbances(run)));
     }
 
-    /** Returns what took processor time away from the measured systems, one phrase each. */
+    /** Returns what took processor time away from the measured systems, with one phrase for each cause. */
     static List<String> disturbances(final PeersRecord run) {
         final double refused = mean(run, LoadFigures::refusedShare);
         final double other = mean(run, LoadFigures::otherShare);
@@ -53,7 +56,7 @@ final class MachineFacts {
         return facts;
     }
 
-    /** Describes stalls. If the host stops a core, the counters of the system may not show it. */
+    /** Describes how long busy cores were paused. The counters of the operating system may not show that the host has paused a core. */
     private static String words(final StallProbe.Stalls stalls) {
         return "busy cores stood still %.0f%% of the time, up to %.0f ms%s"
                 .formatted(

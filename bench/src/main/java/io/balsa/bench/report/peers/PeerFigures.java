@@ -55,7 +55,7 @@ final class PeerFigures {
         return run.plan().loads();
     }
 
-    /** Returns a load's results in all rounds, in order, including failed ones. */
+    /** Returns a load's results in all rounds, in order, including the rounds in which the load failed. */
     List<LoadFigures> of(final String system, final PeerLoad load) {
         return run.trials().stream()
                 .filter(trial -> trial.system().equals(system))

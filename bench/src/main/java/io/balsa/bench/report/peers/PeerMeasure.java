@@ -30,8 +30,8 @@ enum PeerMeasure {
     }
 
     /**
-     * Returns the figures that are meaningful for a load. Throughput is left out for an open loop, which has a fixed rate. It is also left
-     * out for one outstanding command, where it follows from the latency.
+     * Returns the figures that are meaningful for a load. Throughput is left out for an open loop, which has a fixed rate. Throughput is
+     * also left out for a load with one outstanding command, because it follows from the latency there.
      */
     static List<PeerMeasure> of(final PeerLoad load) {
         if (load.store() != null) {

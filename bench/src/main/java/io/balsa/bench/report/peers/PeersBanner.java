@@ -8,7 +8,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Summarises which systems are ahead. It lists every figure in which a peer is ahead, and the systems that are missing. */
+/**
+ * Summarises which systems are ahead. The summary lists every figure in which another system is ahead of Balsa. It also lists the systems
+ * that were not measured.
+ */
 final class PeersBanner {
     private PeersBanner() {}
 

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 
 /**
- * Draws how many times better Balsa is. Each figure and peer has a lane, and each round has a dot. All lanes share one axis, on which 1 is
- * marked.
+ * Draws how many times better Balsa is. There is one horizontal line (a lane) for each combination of a figure and another system. Each
+ * round is a dot on that line. All lanes share one axis, on which the ratio 1 is marked.
  */
 final class RatioLanes {
     private static final int LANE = 22;
     private static final int AXIS = 18;
     private static final int TICKS = 7;
 
-    /** The axis extends at least this far to both sides. */
+    /** The axis includes at least this ratio and its inverse. */
     private static final double LEAST_REACH = 2;
 
     private static final double MARGIN = 1.15;
@@ -96,7 +96,7 @@ final class RatioLanes {
         return svg;
     }
 
-    /** Returns the CSS class of a peer's colour. It is the same as in the curves. */
+    /** Returns the CSS class of a peer's colour. The peer has the same colour in the latency curves. */
     private String color(final String peer) {
         return "c" + List.copyOf(figures.titles().keySet()).indexOf(peer);
     }

@@ -5,7 +5,10 @@ import io.balsa.compare.report.comparison.Svg;
 import io.balsa.compare.report.comparison.Words;
 import io.balsa.compare.verdict.Estimate;
 
-/** Draws changes of costs on a common axis, each on top of a band that shows the range of the noise. Further left is better. */
+/**
+ * Draws changes of costs on a common axis. Behind each change, a band shows the range of the noise. A change is better if it is further
+ * left.
+ */
 final class EffectStrip {
     private static final int ROW = 22;
     private static final int AXIS = 18;

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws two figures of all candidates. The line connects the candidates that no other one beats in both figures. A filled mark is a
- * candidate that no other beats in all three figures. The profile and the winner are labelled.
+ * Plots one figure of all candidates against another figure. A line connects the candidates that no other candidate beats in both figures.
+ * A candidate has a filled mark if no other candidate beats it in all three figures. The profile and the winner have labels.
  */
 final class ParetoPlot {
     private static final int HEIGHT = 260;
@@ -119,7 +119,7 @@ final class ParetoPlot {
                         + Format.digits(point.cpuMicros()) + " µs CPU");
     }
 
-    /** Draws the label of a point. Near an edge, the label is on the side towards the middle. */
+    /** Draws the label of a point. If the point is near an edge, the label extends towards the middle of the plot. */
     private void label(final Svg svg, final Point point, final String look, final String words, final int beside) {
         final double place = scaleX.at(x.of(point));
         final String anchor = place < 0.15 ? "start" : place > 0.85 ? "end" : "middle";

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * The three figures of each point in the plots. A candidate of the race or the confirmation is shown by the medians of its trials. Each
- * trial of the screen is a point of its own.
+ * The points in the plots, each with three figures. The points come from the three phases of a search: screen, race and confirmation. A
+ * candidate of the race or the confirmation is one point, with the medians of its trials. Each trial of the screen is a point of its own.
  *
  * @param screen trials of the screen
- * @param candidates the profile first
+ * @param candidates the candidates; the first one is the unchanged profile
  */
 record Points(List<Point> screen, List<Point> candidates) {
     private static final double NS_PER_MS = 1e6;

@@ -3,11 +3,11 @@ package io.balsa.bench.report.tuning;
 import io.balsa.bench.tune.TuningRecord;
 import io.balsa.compare.report.TextTables;
 
-/** Renders a search as text for a terminal: tables, and then what to do next. */
+/** Renders a search as text for a terminal: first the tables, and then advice on what to do next. */
 public final class TuningConsole {
     private TuningConsole() {}
 
-    /** Renders it. */
+    /** Renders the search. */
     public static String render(final TuningRecord tuning) {
         final TuningTables tables = new TuningTables(tuning);
         final StringBuilder text = new StringBuilder();

@@ -211,8 +211,8 @@ public final class TuningPage {
     }
 
     /**
-     * Renders the settings. A value that is equal before and after the search is shown once. A difference is marked by a sign and not only
-     * by colour.
+     * Renders the settings. A value that is equal before and after the search is shown once. A value that differs is marked with a symbol,
+     * and not only with a colour.
      */
     private String settings() {
         final Map<String, String> before = named(tuning.before());

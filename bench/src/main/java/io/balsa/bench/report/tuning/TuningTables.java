@@ -21,7 +21,7 @@ final class TuningTables {
         this.tuning = tuning;
     }
 
-    /** The winner compared with the profile, in separate trials. */
+    /** Returns the table of the confirmation, which compares the winner with the profile in new trials. */
     Table confirmation() {
         final Table table = new Table(
                 "Confirmation: " + tuning.winner() + " against " + tuning.from(),
@@ -48,7 +48,7 @@ final class TuningTables {
         return metric.change(estimate.low()) + " to " + metric.change(estimate.high());
     }
 
-    /** The combinations, in the order in which they were created. */
+    /** Returns the table of the race: the combinations of changes, in the order in which they were created. */
     Table race() {
         final Table table =
                 new Table("Race, against " + tuning.from(), "<candidate", "rounds", "cost", "<changes", "<end");
@@ -70,7 +70,7 @@ final class TuningTables {
                 .collect(Collectors.joining(", "));
     }
 
-    /** The effects, the best first. */
+    /** Returns the table of the screen: the effect of each change, the best change first. */
     Table factors() {
         final Table table = new Table(
                 "Screen: effect of each change, noise " + Percent.around(tuning.screenMargin()),
