@@ -44,6 +44,8 @@ final class LeaderClock {
 
     /** Whether the clock was set for the commands of this duty cycle. */
     private boolean isSet;
+    /** Whether a command has waited for space since the last time entry, when this duty cycle started. */
+    private boolean isKept;
     /** Whether a timer has expired, but the log has no room for the time entry. */
     private boolean isBlocked;
     /** Whether a command has come in this duty cycle after the clock was set. */
@@ -83,10 +85,11 @@ final class LeaderClock {
     int startCycle() {
         // If the entry is still the last one, the command after it waits for space. That command keeps the entry's
         // time. Otherwise a new time entry could use up the space at each attempt.
-        isSet = isFollowed && writtenTerm == raft.term() && writtenIndex == raft.lastIndex();
+        isKept = isFollowed && writtenTerm == raft.term() && writtenIndex == raft.lastIndex();
+        isSet = false;
         isFollowed = false;
         isBlocked = false;
-        if (!isUsed || isSet || !raft.isLeader() || apply.isAwaitingRestore()) {
+        if (!isUsed || isKept || !raft.isLeader() || apply.isAwaitingRestore()) {
             return 0;
         }
         final long expiryMs = apply.nextTimerMs();
@@ -121,6 +124,11 @@ final class LeaderClock {
         }
         if (apply.commandVersion() < timedSince) {
             return versions.isInForceKnown();
+        }
+        // Only the command that has waited keeps the time. The commands behind it may have been sent much later.
+        if (isKept && writtenIndex == raft.lastIndex()) {
+            isFollowed = true;
+            return true;
         }
         if (!isSet) {
             final long nowMs = nowMs();

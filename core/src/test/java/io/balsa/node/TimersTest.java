@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -156,6 +157,43 @@ class TimersTest {
                     // A shorter command may still fit.
                     length -= length > 1 << 10 ? 1 << 10 : Long.BYTES;
                 }
+            }
+        }
+    }
+
+    /** A time entry takes the last space for uncommitted entries. The command after it waits, and another command arrives later. */
+    @Test
+    void shouldGiveACommandNoTimeFromBeforeItWasSent() {
+        final Codecs<byte[], byte[], Long> codecs = new Codecs<>(Codec.BYTES, Codec.BYTES, Codec.LONG);
+        final AtomicBoolean isStalled = new AtomicBoolean();
+        final AtomicLong timeMs = new AtomicLong(1_700_000_000_000L);
+        final Disk disk =
+                WatchedDisk.of((operation, file) -> Spin.until(() -> !operation.equals("force") || !isStalled.get()));
+        final Environment environment = new MachineEnvironment(disk, SystemNanoClock.INSTANCE) {
+            @Override
+            public long timeMs() {
+                return timeMs.addAndGet(1_000);
+            }
+        };
+        final NodeConfig config = config(List.of(LocalCluster.membersOnFreePorts(1)), 1)
+                .set(NodeSetting.UNCOMMITTED_MAX, 3)
+                .build();
+        try (RaftNode node = RaftNode.launch(environment, config, new Times(codecs, 1), FatalErrorPolicy.log());
+                TypedClient<byte[], byte[], Long> client = new TypedClient<>(BalsaClient.of(node), codecs)) {
+            client.command(new byte[1]);
+            for (int round = 0; round < 20; round++) {
+                final long index = node.status().lastIndex();
+                isStalled.set(true);
+                final CompletableFuture<Long> first = client.commandAsync(new byte[1]);
+                Spin.until(() -> node.status().lastIndex() >= index + 2);
+                final CompletableFuture<Long> waiting = client.commandAsync(new byte[1]);
+                Spin.until(() -> node.status().lastIndex() >= index + 3);
+                final long sentMs = timeMs.get();
+                final CompletableFuture<Long> later = client.commandAsync(new byte[1]);
+                isStalled.set(false);
+
+                assertThat(waiting.join()).isGreaterThan(first.join());
+                assertThat(later.join()).isGreaterThan(sentMs);
             }
         }
     }
