@@ -3,6 +3,7 @@ package io.balsa.simulation;
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.IndexReportEncoder;
+import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.progress.ProgressState;
 import io.balsa.disk.SimDisk;
 import io.balsa.network.IndexReportHandler;
@@ -19,6 +20,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
@@ -171,6 +173,82 @@ final class Stories {
         source.resume();
         cluster.elect(3, 1, 2, 4, 5);
         cluster.commit(3, 1, 1, 2, 4, 5);
+    }
+
+    /** Node 5 accepts the offer of a leader that is then replaced. It gets a snapshot beyond the log of that leader from node 2. */
+    static void followerGetsALaterSnapshot(final StoryCluster cluster) {
+        final StoryNode stale = cluster.node(1);
+        final StoryNode source = cluster.node(2);
+        final StoryNode late = cluster.node(5);
+        stale.set(NodeSetting.ELECTION_TICKS, PATIENT_TICKS);
+        late.set(NodeSetting.SNAPSHOT_FROM_FOLLOWERS, 1);
+        cluster.start(1, 2, 3, 4);
+        cluster.elect(1, 2, 3, 4, 5);
+        cluster.commit(1, MANY, 2, 3, 4);
+        late.pause(Part.SNAPSHOTS);
+        late.start();
+        cluster.await("node 5 awaits a snapshot", () -> late.raft().pendingSnapshotIndex() > 0);
+        late.pause(Part.DUTY_CYCLE);
+        stale.pause(Part.DUTY_CYCLE);
+        final long laterTerm = cluster.elect(3, 2, 4);
+        cluster.commit(3, MANY, 2, 4);
+        source.pause(Part.SYNCS);
+        cluster.connectOnly(4, 2, 3);
+        cluster.await("node 2 syncs a term", () -> source.raft().term() > laterTerm);
+
+        cluster.connectOnly(5, 1, 2);
+        stale.resume();
+        late.resume();
+        cluster.await(
+                "the follower has a later snapshot",
+                () -> stale.isLeader() && late.raft().lastIndex() > stale.raft().lastIndex());
+        cluster.await("the leader steps down", () -> !stale.isLeader());
+
+        source.resume();
+        cluster.elect(3, 1, 2, 4, 5);
+        cluster.commit(3, 1, 1, 2, 4, 5);
+    }
+
+    /** One of two voters comes back with an empty disk. Each majority needs it, so the leader alone must vouch for the log. */
+    static void oneOfTwoVotersIsEmptied(final StoryCluster cluster) {
+        cluster.node(1).set(NodeSetting.ELECTION_TICKS, PATIENT_TICKS);
+        final CompletableFuture<?> removal = beginToRemoveThree(cluster);
+        cluster.await("the nodes are removed", removal::isDone);
+        removal.join();
+        cluster.connectOnly(1, 2);
+        cluster.commit(1, cluster.random().between(1, 20), 2);
+
+        cluster.node(2).restartWith(new SimDisk());
+
+        cluster.commit(1, 1, 2);
+    }
+
+    /** An operator ends a joint membership in the one duty cycle before the leader would do so. Both requests must get a result. */
+    static void jointMembershipIsLeftOnRequest(final StoryCluster cluster) {
+        final StoryNode leader = cluster.node(1);
+        final CompletableFuture<?> removal = beginToRemoveThree(cluster);
+        leader.pause(Part.DUTY_CYCLE);
+        cluster.await("the membership is joint", () -> {
+            leader.running().doSyncWork();
+            leader.running().doConsensusWork();
+            return leader.raft().membership().isJoint();
+        });
+
+        final CompletableFuture<?> leave = leader.running().node().changeMembership(MembershipChange.leaveJoint());
+        leader.resume();
+
+        cluster.await("both requests have a result", () -> removal.isDone() && leave.isDone());
+        CompletableFuture.allOf(removal, leave).join();
+    }
+
+    /** Lets node 1 lead, and asks it to keep only node 2. */
+    private static CompletableFuture<?> beginToRemoveThree(final StoryCluster cluster) {
+        cluster.start(1, 2, 3, 4, 5);
+        cluster.elect(1, 2, 3, 4, 5);
+        cluster.commit(1, cluster.random().between(1, 20), 2, 3, 4, 5);
+        final MembershipChange change =
+                MembershipChange.builder().remove(3).remove(4).remove(5).build();
+        return cluster.node(1).running().node().changeMembership(change);
     }
 
     /** A leader wrongly believes that node 5 is a witness, and sends it entries without payloads. */

@@ -18,6 +18,9 @@ final class StoryRun {
             new Story("successor of the second leader", cluster -> Stories.termHasTwoLeaders(cluster, true)),
             new Story("offer of a rival", Stories::rivalOffersASnapshot),
             new Story("snapshot of a later leader", Stories::leaderGetsALaterSnapshot),
+            new Story("snapshot beyond the leader", Stories::followerGetsALaterSnapshot),
+            new Story("one of two is emptied", Stories::oneOfTwoVotersIsEmptied),
+            new Story("joint membership left on request", Stories::jointMembershipIsLeftOnRequest),
             new Story("taken for a witness", Stories::nodeIsTakenForAWitness),
             new Story("stalled handshakes", Stories::handshakesStall));
 
