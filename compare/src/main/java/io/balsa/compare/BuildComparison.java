@@ -74,7 +74,7 @@ public final class BuildComparison {
     /**
      * Compares two builds.
      *
-     * @param wanted the benchmarks, as {@link BenchmarkChoice} reads them; if empty, all
+     * @param wanted the benchmarks, in the syntax of {@link BenchmarkChoice}; an empty list selects all benchmarks
      * @throws IllegalArgumentException if no benchmark matches
      * @throws IOException if a build has no benchmarks, if a fork cannot start, or if a file cannot be written
      */
@@ -110,8 +110,8 @@ public final class BuildComparison {
     }
 
     /**
-     * Leaves out benchmarks that the older build does not have, or has with other parameters. JMH ignores the value of an unknown
-     * parameter, so the two builds would do different work.
+     * Returns the chosen benchmarks that the older build also has, with the same parameter names. JMH ignores an unknown parameter. So with
+     * different parameters, the two builds would do different work.
      */
     static List<ForkPlan> common(
             final List<ForkPlan> chosen,

@@ -122,7 +122,7 @@ public final class Main implements Callable<Integer> {
 
     /** Runs the command and exits with its code. */
     public static void main(final String[] arguments) {
-        Locale.setDefault(Locale.ROOT); // A number looks the same wherever it is printed.
+        Locale.setDefault(Locale.ROOT); // Numbers get the same format in every locale.
         System.exit(run(commandLine(), arguments));
     }
 
@@ -141,7 +141,10 @@ public final class Main implements Callable<Integer> {
         return command;
     }
 
-    /** Runs the command and returns its exit code. An error is caught here, because the JVM would exit with 1, which means a regression. */
+    /**
+     * Runs the command and returns its exit code. This method also catches an {@code Error}. Otherwise the JVM would exit with 1, which is the
+     * code for a regression.
+     */
     static int run(final CommandLine command, final String... arguments) {
         final String folder = System.getProperty("user.dir");
         if (!isPath(folder)) {
@@ -159,7 +162,7 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    /** Returns whether the encoding of the locale has all characters of a name. */
+    /** Returns whether the encoding of the locale can represent all characters of a folder's name. */
     private static boolean isPath(final String name) {
         try {
             return Path.of(name).isAbsolute();

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A kept build. Its benchmarks can run at any time, because later builds do not change the copy.
+ * A kept build: a stored copy of compiled code. Later builds do not change the copy, so its benchmarks can run at any time.
  *
  * @param jar a jar whose manifest names the whole class path
  * @param label name for the user: a branch, a file, or the name of a baseline

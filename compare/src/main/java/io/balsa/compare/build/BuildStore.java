@@ -49,8 +49,8 @@ public final class BuildStore {
     }
 
     /**
-     * Stores a build and replaces an earlier one with the same name. A name that starts with a dot is for internal use: such a build is
-     * deleted when this process ends, even after Ctrl-C.
+     * Stores a build and replaces an earlier one with the same name. A name that starts with a dot is for internal use: a build with that name
+     * is deleted when this process ends, even after Ctrl-C.
      *
      * @param classPath directories and jars, in order
      * @throws IOException if an entry does not exist or a file cannot be written
@@ -153,7 +153,10 @@ public final class BuildStore {
         }
     }
 
-    /** Adds the jars that are named in the manifests of the given jars. Such relative names are valid only in the jar's current folder. */
+    /**
+     * Returns the class path, plus the jars that the manifests of its jars name. Those names are relative, so a copy of a jar in another folder
+     * would not find them.
+     */
     private static List<Path> complete(final List<Path> classPath) throws IOException {
         final List<Path> all = new ArrayList<>();
         for (final Path element : classPath) {

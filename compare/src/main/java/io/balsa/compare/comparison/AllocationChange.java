@@ -10,10 +10,10 @@ import org.apache.commons.statistics.descriptive.Median;
 /**
  * The heap memory that an operation allocates, in each arm.
  *
- * <p>JMH and its profilers also allocate memory, a nearly constant amount per iteration. This amount is divided by the number of
- * operations. So if operations are slower, each of them seems to allocate more. A change is therefore reported only if the difference in
- * bytes per operation is statistically significant. If the difference is small enough to come from the harness, the bytes per second must
- * have changed as well.
+ * <p>JMH and its profilers also allocate memory, a nearly constant amount per iteration. The measurement divides this amount among the
+ * operations of the iteration. So if operations are slower, each of them seems to allocate more. A change is therefore reported only if the
+ * difference in bytes per operation is statistically significant. If a benchmark allocates so little that JMH could be the source, the bytes per
+ * second must have changed as well.
  *
  * @param key name of the benchmark, with its parameters
  * @param bytesA bytes per operation in arm A: the median over the forks
@@ -21,19 +21,16 @@ import org.apache.commons.statistics.descriptive.Median;
  * @param outcome REGRESSED, IMPROVED or EQUIVALENT
  */
 public record AllocationChange(String key, double bytesA, double bytesB, Outcome outcome) {
-    /** A smaller difference per operation may come from the profilers. */
+    /** Minimum difference in bytes per operation that is reported. A smaller difference may come from the profilers. */
     private static final double LEAST_BYTES = 0.5;
 
     private static final double LEAST_SHARE = 0.02;
 
-    /**
-     * Upper limit for what the harness allocates, in bytes per nanosecond: 10 MB in an iteration of 100 ms. JMH and its profilers allocate
-     * less than that.
-     */
+    /** JMH and its profilers allocate less than this many bytes per nanosecond. The value equals 10 MB in an iteration of 100 ms. */
     private static final double MOST_OF_HARNESS = 0.1;
 
     /**
-     * Compares the forks of both arms. All must have succeeded, and each arm needs at least one.
+     * Compares the forks of both arms. All forks must have succeeded, and each arm needs at least one fork.
      *
      * @param confidence the confidence that is required to report a change; it must be higher if more benchmarks are compared
      */

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  *   results/baselines/FINGERPRINT/NAME/
- *     env.json            the environment in which they ran
+ *     env.json            the environment in which the forks ran
  *     forks.ndjson.gz     all forks, with a checksum
  * </pre>
  *
@@ -104,7 +104,10 @@ public record Baseline(String name, Environment environment, List<ForkRecord> fo
         return namesWith(of(results), machine -> machine.resolve(name));
     }
 
-    /** Returns the names of all directories that lead to a baseline; empty if the parent directory does not exist. */
+    /**
+     * Returns the names of the subdirectories of {@code parent} in which {@code baseline} finds a baseline; empty if {@code parent} does not
+     * exist.
+     */
     private static List<String> namesWith(final Path parent, final UnaryOperator<Path> baseline) throws IOException {
         if (!Files.isDirectory(parent)) {
             return List.of();

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 /**
  * A commit, checked out into a temporary work tree that {@link #close} deletes. Other work trees of the repository do not change.
  *
- * <p>A lock file beside the work tree makes processes wait for each other if they need the same commit.
+ * <p>If several processes need the same commit, they wait for each other. A lock file beside the work tree ensures this.
  */
 public final class CommitTree implements AutoCloseable {
     private final Git git;

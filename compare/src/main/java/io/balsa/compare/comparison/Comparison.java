@@ -82,8 +82,8 @@ public final class Comparison {
     }
 
     /**
-     * Continues a comparison of the same two builds and judges all of its forks. The same question is then tested again, with a stricter
-     * limit; see {@link io.balsa.compare.verdict.Question}. {@link Continuation} selects the benchmarks that run again.
+     * Continues a comparison of the same two builds and judges all of its forks. The same question is then tested again, with a lower error
+     * rate; see {@link io.balsa.compare.verdict.Question}. {@link Continuation} selects the benchmarks that run again.
      */
     public ComparisonRecord resume(final Arm armA, final Arm armB, final Progress progress)
             throws IOException, InterruptedException {
@@ -103,7 +103,7 @@ public final class Comparison {
         return judge(next.record(), session.forks());
     }
 
-    /** Runs two identical arms and a slower one in turns, and judges the identical ones. */
+    /** Runs two identical arms and a slower arm in turns. Only the two identical arms are judged. */
     public ComparisonRecord record(final RecordedArms arms, final int blocks, final Progress progress)
             throws IOException, InterruptedException {
         final ForkSession session = session(progress);

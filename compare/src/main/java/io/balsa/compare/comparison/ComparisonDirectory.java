@@ -62,7 +62,8 @@ public final class ComparisonDirectory {
     }
 
     /**
-     * Returns the latest comparison of two builds with the same settings. Tests of the machine have other arms, and are ignored.
+     * Returns the latest comparison of two builds with the same settings. Comparisons of a build with itself only test the machine, and are
+     * ignored.
      *
      * @param comparisons parent directory of all comparisons
      * @param builds digests of the builds, as {@link #writeBuilds} saved them

@@ -10,7 +10,7 @@ import java.util.Map;
  * The benchmarks of a comparison, and its duration.
  *
  * @param benchmarks each benchmark, with the length of its forks
- * @param seconds time for both arms; if this is too short for any result, the comparison takes longer
+ * @param seconds time for both arms; the comparison takes longer if this time is too short for a verdict
  * @param question the question to answer, with its margin
  * @param settings the settings from which this plan was made, by key; saved with the result
  */
@@ -23,8 +23,8 @@ public record ComparisonPlan(
     private static final int SAMPLED_VERDICTS = 1 + Percentile.values().length;
 
     /**
-     * Returns the minimum number of pairs that can show a change. If all {@code n} pairs agree, the signed-rank test gives {@code p = 2^(1
-     * - n)}. This must be small enough for the first step of Holm's adjustment over all verdicts.
+     * Returns the minimum number of pairs that can show a change. If all {@code n} pairs agree, the signed-rank test gives
+     * {@code p = 2^(1 - n)}. Holm's adjustment multiplies the smallest p-value by the number of verdicts. The product must not exceed alpha.
      */
     int fewestBlocks(final Question asked) {
         final int verdicts = benchmarks.stream()
@@ -42,7 +42,7 @@ public record ComparisonPlan(
         return Math.max(seconds, secondsOf(2 * fewestBlocks(question)));
     }
 
-    /** Returns the approximate duration of the given number of forks for each benchmark. */
+    /** Returns the approximate total duration if each benchmark runs the given number of forks. */
     public double secondsOf(final int forks) {
         return forks * benchmarks.stream().mapToDouble(ForkPlan::seconds).sum();
     }

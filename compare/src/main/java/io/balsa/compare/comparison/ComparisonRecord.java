@@ -24,7 +24,7 @@ import java.util.Map;
  * @param allocations one per benchmark
  * @param problems why the comparison is invalid, one reason per line; empty if it is valid
  * @param remarks notes for the reader of the verdicts, one per line
- * @param cutShort whether the comparison was killed, so that the verdicts use only the forks that had ended
+ * @param cutShort whether the comparison was killed; the verdicts then use only the forks that had ended
  */
 public record ComparisonRecord(
         int schemaVersion,

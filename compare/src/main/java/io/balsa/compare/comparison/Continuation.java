@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Decides which forks a comparison needs when it is continued, after its end or after it was killed. */
+/** Decides which further forks must run when a finished or killed comparison is continued. */
 final class Continuation {
     private final ComparisonRecord record;
     private final List<ForkRecord> earlier;
     private final ComparisonPlan plan;
 
     /**
-     * Prepares the next look at a comparison.
+     * Prepares the next look at a comparison. A look is one judgement of all forks that have run so far.
      *
      * @param earlier the forks that have run
      * @throws IOException if a fork has failed, because the comparison would stay invalid
@@ -58,7 +58,7 @@ final class Continuation {
         return Math.max(1, plan.fewestBlocks(record.question()) - fewestPairs);
     }
 
-    /** Returns whether a benchmark has enough forks: its result is precise, and it has as many as the last verdicts advised. */
+    /** Returns whether a benchmark has enough forks. Its result must be precise, and it must have as many forks as the previous verdicts advised. */
     boolean isKnown(final String key, final List<ForkRecord> added) {
         return pairs(key, added)
                 .filter(pairs -> pairs.armA().size() >= advisedPairs(key))
@@ -74,7 +74,10 @@ final class Continuation {
                 .findFirst();
     }
 
-    /** Includes the verdicts on percentiles. Their keys are the benchmark's key, a space and the percentile. */
+    /**
+     * Returns the largest number of pairs that a verdict on a benchmark advised. This includes the verdicts on its percentiles. Their keys
+     * consist of the benchmark's key, a space and the percentile.
+     */
     private int advisedPairs(final String key) {
         return record.verdicts().stream()
                 .filter(verdict -> (verdict.key() + " ").startsWith(key + " "))

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Judges the forks of a comparison, either after its end or after it was killed. */
+/** Judges the forks of a finished or killed comparison. */
 public final class Judgement {
     private static final double MS_PER_SECOND = 1e3;
 

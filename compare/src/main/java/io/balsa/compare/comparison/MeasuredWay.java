@@ -20,8 +20,7 @@ record MeasuredWay(int warmups, int iterations, int iterationMs, boolean samples
     }
 
     /**
-     * Returns a description of the difference between the settings of earlier and current forks. Empty if there is none, or if there are no
-     * forks.
+     * Describes how the settings of earlier and current forks differ. The result is empty if the settings are equal, or if a list has no forks.
      */
     static Optional<String> difference(final List<ForkRecord> earlier, final List<ForkRecord> now) {
         if (earlier.isEmpty() || now.isEmpty()) {

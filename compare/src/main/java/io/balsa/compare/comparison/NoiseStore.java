@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Stores measurements of identical code, by machine. They show the noise of that machine.
+ * Stores the recordings of each machine. A recording contains forks of identical code, so it shows the noise of the machine.
  *
  * <pre>
  *   results/aa/FINGERPRINT/DATE-COMMIT.ndjson.gz     forks of the arms A1 and A2; with --record, also of the arm SLOW

@@ -7,8 +7,7 @@ import io.balsa.compare.verdict.Replay;
 import java.util.List;
 
 /**
- * The three arms with which the verdicts are tested: two identical copies of a build, and a third copy that is slowed down by a known
- * amount.
+ * Three arms that test how reliable the verdicts are. Two arms are identical copies of a build. The third copy is slowed down by a known amount.
  */
 public final class RecordedArms {
     private final Arm own;

@@ -11,7 +11,7 @@ import java.util.Optional;
 /**
  * A slowdown between two commits. The commit that caused it is not known yet.
  *
- * <p>Smaller slowdowns between these commits are ignored. So a commit counts as slow only if it has more than half of the slowdown.
+ * <p>A commit counts as slow only if it shows more than half of this slowdown. So the search ignores smaller slowdowns between the two commits.
  *
  * @param key name of the verdict that showed the slowdown
  * @param size natural logarithm of the slowdown; 0 if the times are unchanged and the only regression is that threads now sleep
@@ -32,8 +32,8 @@ public record Slowdown(String key, double size) {
     }
 
     /**
-     * Returns whether a commit has this slowdown, according to the verdicts on that commit. The answer is REGRESSED or EQUIVALENT, or
-     * INCONCLUSIVE or UNSTABLE if it is unknown.
+     * Returns whether a commit has this slowdown, according to the verdicts on that commit. REGRESSED means yes. EQUIVALENT and IMPROVED mean
+     * no. INCONCLUSIVE and UNSTABLE mean that the answer is unknown.
      */
     public Outcome in(final List<Verdict> verdicts) {
         final Optional<Verdict> same =

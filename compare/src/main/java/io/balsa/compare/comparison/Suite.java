@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The running program: its repository, its jar, and its environment.
  *
  * @param home root of the repository
- * @param jar a copy of this program's jar, deleted at exit; all forks use the same code, even if the sources are built again in the
- *     meantime
+ * @param jar a copy of this program's jar, deleted at exit. All forks use this copy, so a new build cannot change their code
  * @param environment the environment of this machine
  */
 public record Suite(Path home, Path jar, Environment environment) {
@@ -35,8 +34,8 @@ public record Suite(Path home, Path jar, Environment environment) {
     }
 
     /**
-     * Copies the jar of this program, and makes all later forks use the copy, including those that JMH starts. A command with several steps must
-     * call this first. Otherwise a build between two steps would change the measured code.
+     * Copies the jar of this program. All later forks use the copy, including the forks that JMH starts. A command with several steps must call
+     * this first. Otherwise a build between two steps would change the measured code.
      *
      * @return the copy
      * @throws IOException if this program does not run from a jar

@@ -11,11 +11,11 @@
  * <p>The first two files exist from the start. If a comparison is killed, {@link io.balsa.compare.comparison.Judgement} can still judge the
  * forks that ran.
  *
- * <p>If a fork fails, the others still count, but the comparison is invalid. The only exception is a regression, which is reported in any
- * case.
+ * <p>If a fork fails, the other forks are still judged. If they show a regression, the comparison reports it. Otherwise the comparison is
+ * invalid.
  *
- * <p>A baseline is compared in the same way as a branch, because its build is kept and runs again. The baseline's saved forks are used only
- * if the build no longer exists.
+ * <p>A baseline keeps its build. That build runs again, in turns with the new build, as in a comparison of two branches. The baseline's saved
+ * forks are used only if the build no longer exists.
  */
 @NullMarked
 package io.balsa.compare.comparison;

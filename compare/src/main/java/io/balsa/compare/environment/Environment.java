@@ -40,7 +40,7 @@ public record Environment(
     /** The version of this format. */
     public static final int SCHEMA_VERSION = 1;
 
-    /** Value of a fact that the system does not provide. */
+    /** Placeholder for a value that the system does not provide. */
     public static final String UNKNOWN = "unknown";
 
     /**

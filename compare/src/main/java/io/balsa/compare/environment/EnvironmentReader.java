@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the {@link Environment} of this machine. Linux provides all facts, other systems only some. */
+/** Reads the {@link Environment} of this machine. Linux provides all values. Other systems provide only some of them. */
 public final class EnvironmentReader {
     private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
     private static final Path MEMORY_INFO = Path.of("/proc/meminfo");
@@ -85,7 +85,7 @@ public final class EnvironmentReader {
     /**
      * Finds the file system of a directory.
      *
-     * @param mounts lines in the format of fstab(5); blanks in paths are octal numbers
+     * @param mounts lines in the format of fstab(5); a space in a path is written as an octal escape
      */
     static DataDisk dataDisk(final Path directory, final List<String> mounts) {
         String device = Environment.UNKNOWN;

@@ -1,5 +1,6 @@
 /**
- * Describes where a result was measured: machine, kernel, file system, JVM and commit. Results are comparable only with this information.
+ * Describes where a result was measured: machine, kernel, file system, JVM and commit. This information shows whether two results are
+ * comparable.
  */
 @NullMarked
 package io.balsa.compare.environment;

@@ -16,11 +16,11 @@ import org.openjdk.jmh.results.ScalarResult;
 /**
  * Measures for each iteration how much memory it allocated, and how often the garbage collector ran.
  *
- * <p>JMH has such a profiler too. But in older versions of JMH, it sleeps for half a second after each iteration. A comparison has many short
- * iterations, and would take six times as long.
+ * <p>JMH has its own allocation profiler. But in older versions of JMH, that profiler sleeps for half a second after each iteration. A
+ * comparison has many short iterations, so it would take six times as long.
  *
- * <p>Threading: runs on JMH's own thread, between iterations. That thread is not counted, and neither is a thread that ends
- * during the iteration.
+ * <p>Threading: runs on JMH's own thread, between iterations. The allocations of that thread are not counted. The same holds for a thread that
+ * ends during the iteration.
  */
 public final class AllocationProfiler implements InternalProfiler {
     /** Name of the result: allocated bytes per operation. */
@@ -56,7 +56,7 @@ public final class AllocationProfiler implements InternalProfiler {
                 new ScalarResult(COLLECTIONS, (double) (collections() - startCollections), "", AggregationPolicy.SUM));
     }
 
-    /** Returns the bytes that each other thread has allocated so far. */
+    /** Returns the bytes that each thread has allocated so far, except for the current thread. */
     @SuppressWarnings("deprecation") // Java 17 has no Thread.threadId.
     private static ThreadCounts allocatedByThread() {
         final long[] ids = THREADS.getAllThreadIds();

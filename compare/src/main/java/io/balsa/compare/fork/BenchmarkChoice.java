@@ -35,7 +35,8 @@ public final class BenchmarkChoice {
      * Returns the plans of all benchmarks that match.
      *
      * @param effort length of each fork
-     * @throws IllegalArgumentException if no benchmark matches, with similar names in the message; or if a parameter has no values
+     * @throws IllegalArgumentException if a parameter has no values, or if no benchmark matches. In the second case, the message suggests
+     *     similar names
      */
     public List<ForkPlan> find(final String wanted, final ForkEffort effort) {
         final Matcher parts = WANTED.matcher(wanted.strip());
@@ -53,7 +54,7 @@ public final class BenchmarkChoice {
         return plans;
     }
 
-    /** Returns the benchmark with this name. If there is none, returns all whose full name matches the regular expression. */
+    /** Returns the benchmark with this name. If there is none, returns all benchmarks whose full name matches the regular expression. */
     private List<JmhBenchmark> matching(final String name) {
         final List<JmhBenchmark> named = all.stream()
                 .filter(benchmark -> ("." + benchmark.name()).endsWith("." + name))

@@ -8,8 +8,8 @@ import java.util.Random;
 /**
  * Determines the order of the participants in each round, so that no position gives an advantage.
  *
- * <p>Rounds come in pairs. The first has a random order, and the second has the reverse order. Over two rounds, the average position of all
- * participants is equal.
+ * <p>Rounds come in pairs. The first round has a random order, and the second round has the reverse order. Over both rounds, all participants
+ * have the same average position.
  *
  * <p>Threading: one thread.
  */

@@ -12,8 +12,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * Reads and writes {@code forks.ndjson}, which has one line of JSON per fork. Each line is written when the fork ends, so a killed run
- * leaves all complete forks. Saved copies are compressed, as {@code forks.ndjson.gz}.
+ * Reads and writes {@code forks.ndjson}, which has one line of JSON per fork. Each line is written when the fork ends, so a killed run loses no
+ * finished fork. Saved copies are compressed, as {@code forks.ndjson.gz}.
  */
 public final class ForkFile {
     /** Name of the file in a directory of results. */
@@ -76,7 +76,7 @@ public final class ForkFile {
         }
     }
 
-    /** Returns the file with the forks of a directory: the compressed file if it exists. */
+    /** Returns the file of forks in a directory. If a compressed file exists, this method returns that file. */
     public static Path in(final Path directory) {
         final Path compressed = directory.resolve(NAME + Json.COMPRESSED);
         return Files.isRegularFile(compressed) ? compressed : directory.resolve(NAME);

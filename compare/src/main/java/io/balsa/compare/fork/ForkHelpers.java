@@ -9,7 +9,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
 /**
- * The classes that a fork needs in addition to the measured build. They use no other library of this program, so a benchmark sees only the
+ * The classes that a fork needs in addition to the measured build. These classes use no library except JMH, so a benchmark sees only the
  * libraries of its own build.
  */
 public final class ForkHelpers {

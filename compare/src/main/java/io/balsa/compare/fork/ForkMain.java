@@ -16,7 +16,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
  * <ul>
  *   <li>It ends the JVM, even if the benchmark has left threads running.
  *   <li>It accepts any value of a parameter. JMH's command line splits values at commas.
- *   <li>If the JVM is told to end while the benchmark runs, it prints where the benchmark is.
+ *   <li>If the JVM is told to end while the benchmark runs, it prints the stack of the benchmark's threads.
  * </ul>
  */
 public final class ForkMain {
@@ -26,7 +26,7 @@ public final class ForkMain {
     /** Separates the parameters of the benchmark from the options of JMH. */
     static final String OPTIONS = "--";
 
-    /** Start of a line that says where a thread of the benchmark was. */
+    /** Prefix of an output line that shows the stack of one of the benchmark's threads. */
     static final String PLACE = "<place>";
 
     private static final int TOLD_FRAMES = 6;

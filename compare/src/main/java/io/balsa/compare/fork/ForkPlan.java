@@ -83,7 +83,10 @@ public record ForkPlan(
         return parameters;
     }
 
-    /** Returns one plan per {@link #key}, because an arm runs a benchmark once in a block. A plan that samples operations is preferred. */
+    /**
+     * Returns one plan per {@link #key}, because an arm runs a benchmark once in a block. If two plans have the same key, the plan that samples
+     * operations is kept.
+     */
     public static List<ForkPlan> distinct(final List<ForkPlan> plans) {
         final Map<String, ForkPlan> byKey = new LinkedHashMap<>();
         plans.forEach(plan -> byKey.merge(plan.key(), plan, (one, other) -> one.mode == Mode.SAMPLE ? one : other));

@@ -51,14 +51,14 @@ public record ForkRecord(
      * @param cpu processor time per operation, in the same unit; counts all threads of the fork except the compilers
      * @param allocatedBytes heap bytes allocated per operation
      * @param collections number of garbage collections
-     * @param cpuPressure share of the iteration in which some thread of the machine waited for a processor, 0 to 1; {@code null} if the
+     * @param cpuPressure share of the iteration in which some thread of the machine waited for a processor, 0 to 1. It is {@code null} if the
      *     kernel does not report it
      * @param ioPressure the same for disk access
-     * @param steal share of the machine's processor time that its host gave to others, 0 to 1
-     * @param sleeps how often the benchmark's threads slept, parked or waited, per operation; one wait per thread is not counted, because
-     *     JMH may cause it; {@code null} in old records
-     * @param queued time in which the benchmark's threads were ready to run but had no processor, per operation; {@code null} in old
-     *     records, or if the kernel does not report it
+     * @param steal share of the processor time that the host of this virtual machine used for other work, 0 to 1
+     * @param sleeps how often the benchmark's threads slept, parked or waited, per operation; {@code null} in old records. One wait per thread
+     *     is not counted, because JMH may cause it
+     * @param queued time per operation in which the benchmark's threads waited for a processor. It is {@code null} in old records, or if the
+     *     kernel does not report it
      */
     public record Iteration(
             double time,

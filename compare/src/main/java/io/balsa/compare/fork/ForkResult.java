@@ -19,14 +19,14 @@ import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** The results of a fork. The measured iterations are in JMH's JSON file, the unmeasured ones only in its log. */
+/** The results of a fork. JMH writes the measured iterations to a JSON file. It writes the unmeasured iterations only to its log. */
 record ForkResult(
         List<Double> warmup,
         List<Iteration> iterations,
         Map<String, Double> percentiles,
         @Nullable String histogram,
         @Nullable String failure) {
-    /** {@code # Warmup Iteration   1: 61.234 ns/op}, or {@code 61.234 ±(99.9%) 7.012 ns/op} where operations are sampled. */
+    /** Matches {@code # Warmup Iteration 1: 61.234 ns/op}. If operations are sampled, the time has the form {@code 61.234 ±(99.9%) 7.012 ns/op}. */
     private static final Pattern WARMUP =
             Pattern.compile("^# Warmup Iteration +\\d+: ([0-9.]+) (?:\\S+ [0-9.]+ )?ns/op.*");
 
@@ -38,7 +38,7 @@ record ForkResult(
         return new ForkResult(List.of(), List.of(), Map.of(), null, failure);
     }
 
-    /** Reads both files of a successful fork. */
+    /** Reads the JSON file and the log of a successful fork. */
     static ForkResult read(final Path json, final Path log) throws IOException {
         final JsonNode runs = MAPPER.readTree(Files.readString(json));
         if (runs.size() != 1) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs forks. The forks of one block and benchmark run at the same time.
  *
- * <p>JMH runs inside the fork, so each fork starts only one JVM. The jar of the arm comes first on the class path, and the helper classes
- * of this program come last. So the measured build does not have to contain these classes.
+ * <p>JMH runs inside the fork, so each fork starts only one JVM. The jar of the arm comes first on the class path, and the helper classes of
+ * this program come last. The measured build does not have to contain the helper classes.
  *
  * <p>Threading: one thread. If a fork fails or hangs, its record contains the failure.
  */
@@ -87,7 +87,7 @@ public final class ForkRunner {
         return run(new Contest(plan, List.of(arm)), 0, 0, List.of(profiler)).get(0);
     }
 
-    /** Returns whether one of the last forks did not end in time, in which case all of them were killed. */
+    /** Returns whether a fork of the latest run did not end in time. In that case, all forks of that run were killed. */
     public boolean hasHung() {
         return hung;
     }
@@ -196,7 +196,10 @@ public final class ForkRunner {
         return process.exitValue() == 0 ? null : "the fork ended with " + process.exitValue() + ": " + tail(log);
     }
 
-    /** Stops a fork that hangs, and returns its failure: where its benchmark was, or else its last output. */
+    /**
+     * Stops a fork that hangs, and returns the message of its failure. The message shows the stack of the benchmark. If that is unknown, it
+     * shows the fork's last output.
+     */
     private String hanging(final Process process, final @Nullable String what, final int patienceMs, final Path log)
             throws IOException, InterruptedException {
         hung = true;
@@ -220,7 +223,7 @@ public final class ForkRunner {
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("at ") && !line.startsWith(ForkMain.PLACE))
                 .toList();
-        // JMH prints an exception after this mark. Without the mark, the last lines are the most useful ones.
+        // JMH prints an exception after the mark <failure>. If there is no such mark, use the last lines.
         final long before =
                 lines.stream().takeWhile(line -> !line.contains("<failure>")).count();
         final long skipped = before + 1 < lines.size() ? before + 1 : Math.max(0, lines.size() - TOLD_LINES);

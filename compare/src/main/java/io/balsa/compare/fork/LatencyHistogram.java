@@ -3,14 +3,14 @@ package io.balsa.compare.fork;
 import org.HdrHistogram.Histogram;
 
 /**
- * Creates the histograms for latencies in nanoseconds. All have the same range: up to two minutes, with three significant digits from 1 µs
- * on, and a resolution of 1 ns below.
+ * Creates the histograms for latencies in nanoseconds. All histograms have the same range, up to two minutes. Values from 1 µs on have three
+ * significant digits. Smaller values are exact to 1 ns.
  */
 public final class LatencyHistogram {
     /** The largest latency in ns; longer ones count as this value. */
     public static final long HIGHEST_NS = 120_000_000_000L;
 
-    /** The histogram's unit is the largest power of two up to this value. A larger unit would cost precision for short latencies. */
+    /** The unit of the histograms in ns. A larger unit would make short latencies less precise. */
     private static final long LOWEST_NS = 1;
 
     private static final int SIGNIFICANT_DIGITS = 3;

@@ -25,7 +25,10 @@ final class NearNames {
                 .toList();
     }
 
-    /** Returns the share of letters that differ. It compares the whole name, the class and the method, and uses the closest match. */
+    /**
+     * Returns the share of letters that differ. The whole names, the classes and the methods are compared separately. The smallest of the three
+     * shares is returned.
+     */
     private static double distance(final String wanted, final String name) {
         final String one = wanted.toLowerCase(Locale.ROOT);
         final String other = name.toLowerCase(Locale.ROOT);

@@ -22,10 +22,10 @@ import org.openjdk.jmh.results.ScalarResult;
 /**
  * Measures for each iteration how much processor time it used, and how busy the machine was.
  *
- * <p>Processor time is the time of all threads of the JVM except the compilers: the benchmark's threads, the garbage collector and their
- * helpers. On a shared machine it varies less than wall time, because it does not include the time in which other processes had the
- * processor. Pressure is the kernel's pressure stall information. It is omitted if the kernel does not report it. Steal is processor time
- * that the host of a virtual machine did not provide.
+ * <p>Processor time is the sum over all threads of the JVM except the JIT compilers. So it includes the benchmark's threads, the garbage
+ * collector and their helpers. It does not include the time in which other processes had the processor. On a shared machine, it therefore varies
+ * less than wall time. Pressure is the share of the time in which threads waited for a processor or a disk (Linux's pressure stall information).
+ * It is omitted if the kernel does not report it. Steal is processor time that the host of a virtual machine did not provide.
  *
  * <p>Sleeps are counted because they depend on the code alone, not on the machine. If a benchmark normally never sleeps, the count reveals
  * one sleep in a thousand operations. The mean time would not show that.
@@ -91,7 +91,7 @@ public final class PressureProfiler implements InternalProfiler {
         final List<ScalarResult> results = new ArrayList<>();
         final long operations = Math.max(1, result.getMetadata().getAllOps());
         results.add(scalar(CPU, given.stream().mapToDouble(Schedule::ranNs).sum() / operations));
-        // The benchmark's own threads are those that wanted the most processor time.
+        // Assume that the threads that ran or were ready to run for the longest time are the benchmark's own.
         results.add(scalar(
                 QUEUED,
                 given.stream()
@@ -130,7 +130,7 @@ public final class PressureProfiler implements InternalProfiler {
     }
 
     /**
-     * Returns the difference between two sets of statistics for each thread. The thread that wanted the most processor time comes first.
+     * Returns how much the statistics of each thread have increased. The thread that ran or was ready to run for the longest time comes first.
      */
     private static List<Schedule> between(final ThreadCounts before, final ThreadCounts after) {
         return after.since(before).stream()
@@ -179,8 +179,8 @@ public final class PressureProfiler implements InternalProfiler {
     }
 
     /**
-     * Returns the total time in µs in which some thread of the machine waited for a resource, or {@link #NOT_TOLD} if the kernel does not
-     * report it.
+     * Returns the total time in µs in which some thread of the machine waited for a resource. Returns {@link #NOT_TOLD} if the kernel does not
+     * report this time.
      */
     private static long stallUs(final String resource) {
         try {

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One reading of counters that each thread has, and that only increase. */
+/** The values of some counters for each thread, at one moment. The counters only increase. */
 final class ThreadCounts {
     private final Map<Long, long[]> byThread = new HashMap<>();
 
@@ -16,8 +16,8 @@ final class ThreadCounts {
     }
 
     /**
-     * Returns for each thread how much its counters have increased. A new thread started at 0. A thread that has ended counts nothing,
-     * even if it ended during the reading and so reported lower values.
+     * Returns for each thread how much its counters have increased. The counters of a new thread start at 0. A thread that has ended adds
+     * nothing. A thread that ends while its counters are read may report lower values; its increase is then 0.
      */
     List<long[]> since(final ThreadCounts earlier) {
         final List<long[]> increases = new ArrayList<>();

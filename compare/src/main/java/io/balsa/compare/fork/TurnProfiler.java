@@ -16,8 +16,8 @@ import org.openjdk.jmh.results.Result;
 /**
  * Makes the iterations of this fork take turns with those of other forks. {@link Turns} controls the order.
  *
- * <p>This profiler must be the first in JMH's command line. JMH then calls it first before an iteration and last after it, so no other
- * profiler measures the waiting time.
+ * <p>This profiler must be the first in JMH's command line. JMH then starts this profiler before the others, and stops it after them. So no
+ * other profiler measures the waiting time.
  *
  * <p>Threading: runs on JMH's own thread, between iterations.
  */

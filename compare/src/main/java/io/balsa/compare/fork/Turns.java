@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets the iterations of several forks take turns. All forks exist at the same time, but only one of them runs an iteration.
  *
- * <p>Most disturbances, such as a busy neighbour on the same host, last for seconds. If forks ran one after the other, a disturbance could
- * hit one and miss the next. With turns of a tenth of a second, it hits all forks equally. In each round, every fork runs one iteration, in
- * a {@link FairOrder}.
+ * <p>Most disturbances, such as a busy virtual machine on the same host, last for seconds. If forks ran one after the other, a disturbance could
+ * affect one fork but not the next. With turns of a tenth of a second, it affects all forks equally. In each round, every fork runs one
+ * iteration, in a {@link FairOrder}.
  *
- * <p>Source: Bulej, Horký, Tuma, Farquet, Prokopec, "Duet Benchmarking: Improving Measurement Accuracy in the Cloud", ICPE 2020. There,
+ * <p>Source: Bulej, Horký, Tuma, Farquet, Prokopec, "Duet Benchmarking: Improving Measurement Accuracy in the Cloud", ICPE 2020. In that paper,
  * both benchmarks run in parallel. Here they take turns, so they do not disturb each other.
  *
  * <p>Threading: one thread.
@@ -99,8 +99,7 @@ final class Turns implements AutoCloseable {
             tell(TurnProfiler.GO, fork);
             endUnless(TurnProfiler.DONE, fork, waiting);
         }
-        // Only now may the forks continue. Otherwise their work between iterations would disturb the others'
-        // iterations.
+        // Let the forks continue only now, so that their work between iterations disturbs no running iteration.
         for (final Seat fork : waiting) {
             tell(TurnProfiler.ROUND_OVER, fork);
         }
@@ -153,7 +152,7 @@ final class Turns implements AutoCloseable {
                 fork.setTcpNoDelay(true);
                 final int seat = fork.getInputStream().read();
                 if (seat < 0 || seat >= seats.length) {
-                    fork.close(); // The fork died immediately, or this is another program.
+                    fork.close(); // The fork died immediately, or another program has connected.
                     continue;
                 }
                 seats[seat] = new Seat(seat, fork);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * many commits the same second.
  */
 public final class Ancestry {
-    /** Knows no commit. */
+    /** An ancestry without any commits. */
     public static final Ancestry UNKNOWN = new Ancestry();
 
     private final Map<String, List<String>> parents = new HashMap<>();
@@ -44,7 +44,7 @@ public final class Ancestry {
         depths.put(line.get(0), 1 + own.stream().mapToInt(this::depth).max().orElse(0));
     }
 
-    /** Returns a number that is larger for a commit than for all its ancestors; 0 if the commit is unknown. */
+    /** Returns the depth of a commit, which is larger than the depth of each of its ancestors; 0 if the commit is unknown. */
     int depth(final String commit) {
         return depths.getOrDefault(commit, 0);
     }
@@ -54,7 +54,7 @@ public final class Ancestry {
         return parents.getOrDefault(later, List.of(earlier)).contains(earlier);
     }
 
-    /** Returns whether {@code later} is or descends from {@code earlier}; also true if {@code later} is unknown. */
+    /** Returns whether {@code later} equals {@code earlier} or descends from it; also true if {@code later} is unknown. */
     boolean mayPrecede(final String earlier, final String later) {
         final Set<String> seen = new HashSet<>();
         final Deque<String> next = new ArrayDeque<>(List.of(later));

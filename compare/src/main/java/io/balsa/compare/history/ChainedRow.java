@@ -11,14 +11,13 @@ import java.util.Map;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
- * The history of one figure that was measured with forks. It has one point per commit, and gives for each change the probability that it is
- * only noise.
+ * The history of one figure that was measured with forks. The row has one point per commit, and a p-value for each change between commits.
  *
  * <p>Several commits can be linked by a chain of comparisons. Their values are then scaled to the speed that the machine had at the latest
- * measurement. The row therefore does not show how the machine changed between the measurements.
+ * measurement. So changes in the speed of the machine do not appear in the row.
  *
  * @param points one point per commit, in order
- * @param steps the change to each commit from its latest linked ancestor
+ * @param steps for each commit, the change since its latest ancestor that is linked to it by comparisons
  */
 record ChainedRow(List<Point> points, List<Step> steps) {
     /** Half the width of a 95% interval, in standard errors. */
@@ -35,7 +34,7 @@ record ChainedRow(List<Point> points, List<Step> steps) {
      *
      * @param from index of the earlier commit's point
      * @param to index of the later commit's point
-     * @param p probability of such a difference if the code is the same
+     * @param p probability that noise alone causes a difference of at least this size
      * @param matters whether the change is larger than the margin of the figure
      */
     record Step(int from, int to, double p, boolean matters) {}

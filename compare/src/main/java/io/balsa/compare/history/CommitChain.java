@@ -12,16 +12,16 @@ import java.util.PriorityQueue;
 /**
  * Calculates how much one figure differs between commits, from comparisons whose forks took turns.
  *
- * <p>The speed of a machine differs from day to day, so two commits cannot be compared by values from different days. But a comparison
- * measures both commits at the same time, and its effect does not depend on the day. Effects are logarithms, so they add up along a chain
- * of comparisons:
+ * <p>The speed of a machine differs from day to day, so two commits cannot be compared by values from different days. But a comparison measures
+ * both commits at the same time, so the ratio of their values does not depend on the day. The logarithm of this ratio is called the effect.
+ * Effects add up along a chain of comparisons:
  *
  * <pre>
  *   c1 --(+1%)-- c2 --(-1%)-- c3        c3 against c1: 0%
  * </pre>
  *
- * <p>The squares of the intervals' half widths also add up, as for independent errors. If several chains join two commits, the one with the
- * narrowest interval is used.
+ * <p>The errors of the comparisons are treated as independent, so the squared half widths of their intervals also add up. If several chains join
+ * two commits, the one with the narrowest interval is used.
  */
 final class CommitChain {
     /** The comparisons of each commit. */
@@ -77,7 +77,8 @@ final class CommitChain {
     }
 
     /**
-     * Returns the difference between {@code start} and each commit that is linked to it, by name. The result includes {@code start} itself.
+     * Returns the difference between {@code start} and each commit that is linked to it. The keys are the names of the commits. The result
+     * includes {@code start} itself.
      *
      * <p>This is Dijkstra's algorithm, with the widths of the intervals as distances.
      */

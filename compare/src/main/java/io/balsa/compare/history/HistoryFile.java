@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 /**
  * Reads {@code history.ndjson} and appends to it. The file has one line of JSON per measurement.
  *
- * <p>Each line is written under a lock of the file, so two runs that end at the same time do not mix their lines. If a process is killed
- * while it writes, the incomplete line stays in the file, and reading the file fails with a message. A damaged line is never skipped,
- * because then figures would be missing without notice.
+ * <p>Each line is written under a lock of the file, so two runs that end at the same time do not mix their lines. If a process is killed while
+ * it writes, the incomplete line stays in the file. Reading the file then fails with a message. A damaged line is never skipped, because then
+ * figures would be missing without notice.
  */
 public final class HistoryFile {
     /** Name of the file in the directory of all results. */
@@ -31,7 +31,7 @@ public final class HistoryFile {
     private static final Schema<HistoryRecord> SCHEMA =
             new Schema<>(HistoryRecord.class, "line of the history", HistoryRecord.SCHEMA_VERSION, HistoryFile::fillIn);
 
-    /** Lock for the threads of this process: a lock of a file excludes only other processes. */
+    /** Lock for the threads of this process. It is needed because a file lock excludes only other processes. */
     private static final Object OWN_WRITERS = new Object();
 
     private final Path file;
@@ -105,8 +105,9 @@ public final class HistoryFile {
     }
 
     /**
-     * Returns the measurements that show how much results differ between sessions. These are saved baselines, and forks that were compared
-     * with a baseline. Only results of this machine and Java version are used, and none with uncommitted changes.
+     * Returns the measurements that show how much results differ between sessions. A session is a measurement of one commit at one time. The
+     * measurements come from saved baselines, and from forks that were compared with a baseline. Only results of this machine and Java version
+     * are used. Results of sources with uncommitted changes are ignored.
      */
     public List<Session> sessions(final Environment machine) throws IOException {
         return read().stream()

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param measuredAt time of the measurement in UTC, ISO 8601
  * @param profile profile of a run; {@code null} for forks, whose figures do not depend on a profile
  * @param fingerprint name of the hardware
- * @param jvm version
+ * @param jvm version of the JVM
  * @param commit full hash
  * @param committedAt time of the commit in UTC, ISO 8601, or {@code unknown}
  * @param subject first line of the commit's message, or {@code unknown}
  * @param dirty whether the sources had uncommitted changes
  * @param figures all measured figures
- * @param against the other commit in the same comparison; {@code null} if there was none, and in lines of earlier versions
+ * @param against the other commit in the same comparison; {@code null} if there was none, or if an earlier version wrote the line
  */
 public record HistoryRecord(
         int schemaVersion,
@@ -62,7 +62,7 @@ public record HistoryRecord(
         return commit.length() > 7 ? commit.substring(0, 7) : commit;
     }
 
-    /** Returns the time by which commits are sorted: the commit time, or the time of the measurement if the commit time is unknown. */
+    /** Returns the commit time, by which commits are sorted. If the commit time is unknown, returns the time of the measurement. */
     String orderedBy() {
         return Character.isDigit(committedAt.charAt(0)) ? committedAt : measuredAt;
     }

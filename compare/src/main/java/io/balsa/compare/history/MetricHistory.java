@@ -20,14 +20,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history of one metric, on one machine and JVM.
+ * The history of one metric, on one machine and JVM. Such a history is also called a row.
  *
  * @param key identifies the row
- * @param points at least one point, in the order of the commits, then of the measurements
+ * @param points at least one point, sorted by commit and then by the time of the measurement
  * @param changes changes of the level, in the same order
  */
 public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
-    /** The accepted probability of a false alarm: the history blames a commit although the speed of the code did not change. */
+    /** The accepted probability of a false alarm. In a false alarm, the history blames a commit although the speed of the code did not change. */
     private static final double ALPHA = 0.05;
 
     /** Runs of different days can differ by up to this much because of the machine. */
@@ -57,19 +57,20 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     /**
      * A figure, with its measurement.
      *
-     * @param isJoined whether it is comparable with the point before. If no chain of comparisons joins their commits, the machine may have
-     *     changed
+     * @param isJoined whether this point is comparable with the previous point. It is not if no chain of comparisons joins their commits,
+     *     because the machine may have changed
      */
     public record Point(HistoryRecord record, Figure figure, boolean isJoined) {}
 
     /**
-     * The start of a new level.
+     * The start of a new level. A level is a value at which the metric stays for some time.
      *
      * @param at index of its first point
      * @param before the level before
      * @param after the new level
      * @param isOfCommit whether both levels were measured together, so that the code is the cause. Otherwise the machine may also be the cause
-     * @param rangeStart the last commit of the level before, if unmeasured commits follow it and so may be the cause; otherwise {@code null}
+     * @param rangeStart the last measured commit of the previous level. It is set only if unmeasured commits follow it, which may be the cause;
+     *     otherwise it is {@code null}
      */
     public record Change(
             int at,
@@ -99,7 +100,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
      * @param records measurements, in any order
      * @param wanted selects metrics by name
      * @param ancestry the order of the commits; a commit is compared only with its ancestors
-     * @return rows by machine, then in the order in which the metrics first appear
+     * @return the rows, sorted by machine and then by the order in which the metrics first appear
      */
     public static List<MetricHistory> of(
             final List<HistoryRecord> records, final Predicate<String> wanted, final Ancestry ancestry) {
@@ -164,8 +165,8 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     }
 
     /**
-     * Returns the changes between complete benchmark runs. Runs are never measured together, so only large and lasting changes are
-     * reported, and no commit is blamed.
+     * Returns the changes between complete benchmark runs. Two runs never take place at the same time, so the machine may cause their
+     * differences. Therefore only large and lasting changes are reported, and no commit is blamed.
      */
     private static List<Change> ofRuns(final List<Point> points) {
         final double[] logs =

@@ -5,7 +5,7 @@ import org.apache.commons.statistics.descriptive.Median;
 import org.apache.commons.statistics.descriptive.Quantile;
 import org.jspecify.annotations.Nullable;
 
-/** Calculates the median and the spread of the parts of a figure. */
+/** Calculates the median and the spread of parts. The parts are the single measurements from which a figure is calculated. */
 public final class Parts {
     private static final int FEWEST = 4;
 

@@ -15,7 +15,7 @@ import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.apache.maven.project.MavenProject;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the class path of a module that has JMH benchmarks, in its code or its tests. The goal {@code compare} runs this goal itself. */
+/** Writes the class path of a module that has JMH benchmarks, in its code or its tests. The goal {@code compare} runs this goal automatically. */
 @Mojo(name = "classpath", requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 public final class ClassPathMojo extends AbstractMojo {
     /** Property with the path of the file. */

@@ -153,7 +153,7 @@ public final class CompareMojo extends AbstractMojo {
                         + ", expected=" + there + "; keep a build with -Dsave=NAME"));
     }
 
-    /** Returns a command that runs Maven with the options of this process, up to the compiled tests. */
+    /** Returns a command that runs Maven with the options of this process. The command compiles the tests, and then writes the class path. */
     private List<String> command(final MavenSession here) {
         final MavenExecutionRequest request = here.getRequest();
         final String home = here.getSystemProperties().getProperty("maven.home");

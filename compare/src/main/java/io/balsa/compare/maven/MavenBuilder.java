@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Builds a Maven project up to its compiled tests, and keeps the class path of its benchmarks.
+ * Compiles a Maven project and its tests, and keeps the class path of its benchmarks.
  *
  * <p>Threading: one thread.
  */
@@ -90,7 +90,7 @@ final class MavenBuilder {
         }
     }
 
-    /** Returns a suffix for the name of the build, which identifies its profiles, properties and modules. */
+    /** Returns a suffix for the name of the build. The suffix identifies the build's profiles, properties and modules. */
     private String way() {
         final List<String> chosen = maven.stream()
                 .filter(word -> CHOICE.matcher(word).lookingAt())

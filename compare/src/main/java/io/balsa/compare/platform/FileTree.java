@@ -22,7 +22,7 @@ public final class FileTree {
     }
 
     /**
-     * Deletes a directory and its content, if it exists. Links are deleted, not followed.
+     * Deletes a directory with its content. Does nothing if the directory does not exist. Links are deleted, not followed.
      *
      * @throws IOException if a file cannot be deleted, or if a file is added in the meantime
      */

@@ -96,7 +96,7 @@ public final class Progress {
         }
     }
 
-    /** Returns a display that measures time from now but prints nothing. Use it for parts of a phase. */
+    /** Returns a new progress object that measures time from now, but prints nothing. Use it for parts of a phase. */
     public Progress silent() {
         return new Progress(
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, clock, 0);

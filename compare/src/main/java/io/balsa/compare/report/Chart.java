@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param group name of the page element that shows the chart
  * @param kind type of the chart; the page's script knows these names
  * @param x values on the x axis, shared by all series, ascending
- * @param limit duration of a durable commit, in the unit of y, drawn as a line; null for none
+ * @param limit a horizontal line that shows the time that the machine needs for a durable commit, in the unit of y; null for no line
  * @param marks vertical lines, each with a word
  * @param events events drawn above the chart, one row per kind, so that they hide no data
  * @param labels labels for the points 1, 2, ... of the x axis; empty if x is a number
@@ -56,7 +56,7 @@ public record Chart(
     /**
      * An event that lasted from one x to another.
      *
-     * @param kind type of the event; the page has a row and a colour for it
+     * @param kind type of the event; the page has a row and a colour for each type
      */
     public record Event(double from, double until, String kind) {}
 }

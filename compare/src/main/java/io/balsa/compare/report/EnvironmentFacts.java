@@ -8,7 +8,7 @@ import java.util.Map;
 public final class EnvironmentFacts {
     private EnvironmentFacts() {}
 
-    /** Returns the values by the names of the facts, in display order. The names are the same for every environment. */
+    /** Returns the facts of an environment as a map from name to text, in display order. The names are the same for every environment. */
     public static Map<String, String> of(final Environment environment) {
         final Environment.DataDisk disk = environment.dataDisk();
         final Environment.Jvm jvm = environment.jvm();

@@ -39,7 +39,7 @@ public final class FlameLinks {
         return List.copyOf(names);
     }
 
-    /** Returns a link to a page. The report with the link is in another folder of the same directory. */
+    /** Returns a link to a page. The link works from a folder beside {@code flames}, such as {@code report}. */
     public static String link(final String file) {
         final String path = URLEncoder.encode(file, StandardCharsets.UTF_8)
                 .replace("%2F", "/")

@@ -33,7 +33,7 @@ public final class Format {
         return String.format(Locale.ROOT, "%,.0f", value);
     }
 
-    /** Formats a number with up to three decimals. Larger numbers have fewer. */
+    /** Formats a number with up to three decimals. Larger numbers have fewer decimals. */
     public static String digits(final double value) {
         return digits(value, 3);
     }
@@ -43,7 +43,7 @@ public final class Format {
         return String.format(Locale.ROOT, "%.2f", value);
     }
 
-    /** Formats a multiple of the limit, such as {@code 1.9x}. */
+    /** Formats a factor, such as {@code 1.9x}. */
     public static String multiple(final double value) {
         return String.format(Locale.ROOT, "%.1fx", value);
     }

@@ -32,7 +32,7 @@ public final class JUnitSuite {
      * A test case.
      *
      * @param group group in which build servers show it
-     * @param seconds duration; 0 if another case already includes it
+     * @param seconds duration; 0 if the duration of another case already includes this time
      * @param message one line, shown unless the case passed
      * @param text all details
      */

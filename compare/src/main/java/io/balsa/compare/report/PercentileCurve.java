@@ -6,8 +6,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calculates the points of a latency curve: latency in ms by percentile. The x axis is {@code 1 / (1 - p)}, so each decade adds a nine to
- * the percentile.
+ * Calculates the points of a latency curve: latency in ms by percentile. The x axis is {@code 1 / (1 - p)}, so the x values 10, 100 and 1,000
+ * mean the percentiles 90, 99 and 99.9.
  */
 public final class PercentileCurve {
     /** Type of the chart that draws the curve. */
@@ -16,7 +16,7 @@ public final class PercentileCurve {
     private static final double NS_PER_MS = 1e6;
     private static final int POINTS_PER_DECADE = 20;
 
-    /** The curve ends at the slowest of a million operations. */
+    /** The x axis ends at one million, which is the percentile 99.9999. */
     private static final int DECADES = 6;
 
     private PercentileCurve() {}
@@ -30,7 +30,7 @@ public final class PercentileCurve {
         return x;
     }
 
-    /** Returns one latency per x value, or null if there are too few operations for that percentile. */
+    /** Returns one latency per x value. An element is null if there are too few operations for its percentile. */
     public static List<@Nullable Double> y(final Histogram histogram) {
         final List<@Nullable Double> y = new ArrayList<>();
         for (final double oneIn : x()) {

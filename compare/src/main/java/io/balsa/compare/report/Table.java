@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The content of a table. {@link TextTables}, {@link HtmlTables} and {@link MarkdownTables} render it.
  *
- * <p>If the name of a column starts with {@code <}, the column is aligned left; otherwise, right.
+ * <p>If the name of a column starts with {@code <}, the column is aligned left. All other columns are aligned right.
  */
 public final class Table {
     /**
@@ -67,7 +67,7 @@ public final class Table {
         return name.startsWith("<") ? name.substring(1) : name;
     }
 
-    /** Returns whether a column is aligned left, which is used for text. */
+    /** Returns whether a column is aligned left, as columns of text are. */
     public boolean isLeftAligned(final int column) {
         return columns.get(column).startsWith("<");
     }

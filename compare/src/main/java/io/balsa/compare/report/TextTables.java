@@ -10,7 +10,7 @@ public final class TextTables {
 
     private TextTables() {}
 
-    /** Renders a table for the terminal. Its width is in the system property {@code versus.columns}; by default, there is no limit. */
+    /** Renders a table for the terminal. The system property {@code versus.columns} sets the maximum width; by default, there is no limit. */
     public static String render(final Table table) {
         return render(table, terminalWidth());
     }
@@ -19,7 +19,7 @@ public final class TextTables {
      * Renders the title, the column names and the rows. Columns that do not fit go into a second table below, which repeats the names of
      * the rows.
      *
-     * @param width characters in a line; a single long cell can exceed it
+     * @param width maximum number of characters in a line; a line with a very long cell can be longer
      */
     public static String render(final Table table, final int width) {
         final int[] widths = widths(table);
@@ -71,7 +71,7 @@ public final class TextTables {
         for (final Table.Row row : table.rows()) {
             final List<String> cells = row.cells();
             if (from > nameCount && cells.size() < from) {
-                // Its remark is in an earlier part.
+                // This row has already ended with its remark, in an earlier part of the table.
                 continue;
             }
             for (final int column : columns) {
@@ -118,7 +118,7 @@ public final class TextTables {
         text.append('\n');
     }
 
-    /** Writes a heading, followed by words. If the words do not fit into one line, the next line is indented to the first word. */
+    /** Writes a heading, followed by words. If the words do not fit into one line, they continue in the next line, below the first word. */
     public static String wrapped(final String head, final List<String> words) {
         return wrapped(head, words, Math.min(WIDTH, terminalWidth()));
     }

@@ -23,10 +23,10 @@ import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
 
 /**
- * Reads and writes records as JSON. The fields have the order of the record.
+ * Reads and writes records as JSON. The JSON fields have the same order as the components of the record.
  *
- * <p>A file is always replaced as a whole, so if the program is killed while it writes, the earlier file remains. The only exception is
- * {@link #append}. Files that end with {@value #COMPRESSED} are compressed and have a checksum.
+ * <p>All writing methods except {@link #append} replace a file as a whole. So if the program is killed while it writes, the earlier file
+ * remains. Files that end with {@value #COMPRESSED} are compressed and have a checksum.
  */
 public final class Json {
     /** File name extension of compressed files. */
@@ -133,7 +133,7 @@ public final class Json {
     /**
      * Parses a record.
      *
-     * @param place source of the text for the message, such as {@code file=x, line=3}
+     * @param place where the text comes from, for error messages, such as {@code file=x, line=3}
      * @throws IOException if the text is not such a record, or has an unsupported version
      */
     public static <T> T parse(final String text, final Schema<T> schema, final String place) throws IOException {

@@ -1,4 +1,4 @@
-/** Saves records as JSON files, which later versions can still read, and creates their directories. */
+/** Saves records as JSON files, and creates their directories. Later versions of this program can still read the files. */
 @NullMarked
 package io.balsa.compare.result;
 

@@ -28,13 +28,13 @@ record Score(double value, @Nullable Double low, @Nullable Double high, String u
     /**
      * Reads a file that JMH wrote with {@code -rf json}.
      *
-     * @return the scores by full name, parameters and mode, in the order of the file
+     * @return the scores in the order of the file; each key consists of the full name, the parameters and the mode
      * @throws IOException if the file contains no scores
      */
     static Map<String, Score> read(final Path file) throws IOException {
         final JsonNode runs;
         try {
-            // Given bytes, the parser detects UTF-16 and byte order marks, which some shells and editors write.
+            // Pass bytes, so that the parser detects UTF-16 and byte order marks. Some shells and editors write them.
             runs = MAPPER.readTree(Files.readAllBytes(file));
         } catch (final NoSuchFileException e) {
             throw new IOException("no such file: " + file, e);
@@ -80,7 +80,7 @@ record Score(double value, @Nullable Double low, @Nullable Double high, String u
                 + run.path("mode").asText();
     }
 
-    /** Returns whether the intervals of two scores do not overlap; {@code false} if one is unknown. */
+    /** Returns whether the intervals of two scores do not overlap; {@code false} if an interval is unknown. */
     boolean isApartFrom(final Score other) {
         return low != null
                 && high != null
@@ -89,7 +89,7 @@ record Score(double value, @Nullable Double low, @Nullable Double high, String u
                 && (low > other.high || high < other.low);
     }
 
-    /** Returns whether the score is a time, so that less is better, and not a rate. */
+    /** Returns whether the score is a time and not a rate. For a time, less is better. */
     boolean isTime() {
         return unit.endsWith("/op");
     }

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Shows two files of scores side by side. There is no verdict, because the files were measured one after the other, and the speed of the
- * machine may have changed in between.
+ * Shows two files of scores side by side. There is no verdict, because the files were measured one after the other. The speed of the machine may
+ * have changed in between.
  */
 public final class ScoreComparison {
     /** Matches the package at the start of a key. */

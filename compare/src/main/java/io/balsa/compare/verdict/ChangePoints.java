@@ -8,8 +8,8 @@ import org.apache.commons.statistics.descriptive.Median;
 /**
  * Finds the points at which a series changes its level. It is used for the warm-up of a fork, and for figures over commits.
  *
- * <p>The method is optimal partitioning (Jackson et al. 2005). Of all ways to divide the series, it returns the one with the lowest cost,
- * where each cut adds a penalty. PELT (Killick, Fearnhead, Eckley 2012) finds the same result, and is faster only for longer series.
+ * <p>The method is optimal partitioning (Jackson et al. 2005). It cuts the series into segments so that the total cost is lowest. Each cut adds
+ * a penalty to the cost. PELT (Killick, Fearnhead, Eckley 2012) finds the same result, and is faster only for longer series.
  *
  * <p>The cost of a segment is the sum of the distances to its median, divided by the noise. This corresponds to noise with a Laplace
  * distribution, so a single extreme value has little influence. Such a value does not form a separate segment either, because a segment
@@ -21,12 +21,12 @@ public final class ChangePoints {
     public static final int SHORTEST = 3;
 
     /**
-     * The penalty per cut is this multiple of {@code log n}. It is the cost of two parameters, position and level, as in the modified BIC of
-     * Zhang and Siegmund.
+     * The penalty per cut is this multiple of {@code log n}. The penalty accounts for two parameters, the position and the level, as in the
+     * modified BIC of Zhang and Siegmund.
      */
     private static final double PENALTY = 3;
 
-    /** A ratio for normally distributed noise: the mean distance from the middle, divided by the median step between neighbours. */
+    /** Converts the median step between neighbouring values to the mean absolute deviation. This factor is valid for normally distributed noise. */
     private static final double DEVIATION_PER_STEP = 0.8365;
 
     private ChangePoints() {}
@@ -77,7 +77,7 @@ public final class ChangePoints {
             steps[i] = Math.abs(series[i + 1] - series[i]);
         }
         final double median = Median.withDefaults().evaluate(steps.clone());
-        // More than half of the steps are 0, so the only noise is the resolution of the clock.
+        // If more than half of the steps are 0, use the smallest other step. It shows the resolution of the clock.
         final double step = median > 0
                 ? median
                 : Arrays.stream(steps).filter(s -> s > 0).min().orElse(0);
@@ -85,8 +85,8 @@ public final class ChangePoints {
     }
 
     /**
-     * Returns the cost of each segment that begins at {@code start}, by length. The cost is the sum of the distances to the segment's
-     * median.
+     * Returns the cost of each segment that begins at {@code start}. The index in the result is the length of the segment. The cost is the sum
+     * of the distances to the segment's median.
      */
     private static double[] distances(final double[] series, final int start) {
         final int most = series.length - start;

@@ -3,14 +3,14 @@ package io.balsa.compare.verdict;
 import java.util.Locale;
 
 /**
- * An effect with its interval. The values are natural logarithms of the ratio B / A: 0 means no difference, and a positive value means that
- * B takes longer.
+ * An estimated effect with its confidence interval. The effect is the change from arm A to arm B. The values are natural logarithms of the ratio
+ * B / A: 0 means no difference, and a positive value means that B takes longer.
  *
  * @param effect the Hodges-Lehmann estimate
  * @param low lower end of the interval
  * @param high upper end of the interval
  * @param confidence confidence of the interval; may be higher than requested, because rank statistics change in steps
- * @param p two-sided p-value for no difference
+ * @param p two-sided p-value for the hypothesis that the arms do not differ
  * @param n number of pairs of forks; without pairs, number of forks in the smaller arm
  */
 public record Estimate(double effect, double low, double high, double confidence, double p, int n) {

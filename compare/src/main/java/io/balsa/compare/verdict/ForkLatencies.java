@@ -13,7 +13,7 @@ public final class ForkLatencies {
     /**
      * Returns the latencies of a fork.
      *
-     * @throws IllegalArgumentException if it has none, or if they are damaged
+     * @throws IllegalArgumentException if the fork has no latencies, or if they are damaged
      */
     public static Histogram histogram(final ForkRecord fork) {
         final String encoded = fork.histogram();

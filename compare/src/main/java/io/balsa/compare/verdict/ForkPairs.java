@@ -82,8 +82,8 @@ public record ForkPairs(String key, List<ForkRecord> armA, List<ForkRecord> armB
     }
 
     /**
-     * Returns the logarithm of the ratio B / A for each pair. For a time, this is the median over the rounds. The iterations of a round ran
-     * directly one after the other, so a disturbance usually affected both.
+     * Returns the logarithm of the ratio B / A for each pair. For a time, this is the median over the rounds. In a round, each fork runs one
+     * iteration. These two iterations run directly one after the other, so a disturbance usually affects both.
      */
     public double[] logRatios(final Quantity quantity) {
         return IntStream.range(0, armA.size())

@@ -12,12 +12,15 @@ import java.util.Locale;
  * is above {@link Question#alpha}. If the code is identical, this limits the probability that the comparison reports any change. The limit
  * does not depend on the number of benchmarks, nor on correlations between them.
  *
- * <p>"Not slower by more than the margin" needs no adjustment, because a comparison passes only if this is true for every benchmark.
+ * <p>The verdict "not slower by more than the margin" needs no adjustment. A comparison passes only if this holds for every benchmark.
  */
 public final class Gate {
     private Gate() {}
 
-    /** Judges two arms that took turns. The result contains each benchmark, followed by its percentiles if it samples operations. */
+    /**
+     * Judges two arms that took turns. The result has one verdict per benchmark. If a benchmark samples operations, the verdicts on its
+     * percentiles follow.
+     */
     public static List<Verdict> paired(
             final List<ForkRecord> forks, final String armA, final String armB, final Question question) {
         final List<Verdict> family = new ArrayList<>();
@@ -29,7 +32,7 @@ public final class Gate {
         return Sleeps.overrule(judge(family, question), compared);
     }
 
-    /** Judges forks against the forks of an earlier session, which form arm A. A benchmark that only one arm ran has no verdict. */
+    /** Judges new forks against the forks of an earlier session, which form arm A. If only one arm ran a benchmark, that benchmark has no verdict. */
     public static List<Verdict> unpaired(
             final List<ForkRecord> forks,
             final String armA,
@@ -85,8 +88,8 @@ public final class Gate {
     }
 
     /**
-     * Withdraws a change. If a speed-up may be due to chance, the benchmark still counts as not slower. If a slowdown may be due to chance,
-     * the benchmark needs more forks.
+     * Withdraws the verdict that a benchmark is faster or slower. If a speed-up may be due to chance, the benchmark still counts as not slower.
+     * If a slowdown may be due to chance, the benchmark needs more forks.
      */
     private static Verdict takeBack(
             final Verdict verdict, final Estimate estimate, final double adjusted, final int size) {

@@ -11,12 +11,12 @@ public final class Judge {
     private static final int MOST_TIMES_MORE = 10;
 
     /**
-     * Factor for the number of forks if the comparison is continued. The next test has half the error rate, so it needs more forks for an
-     * interval of the same width.
+     * A continued comparison needs this many times more forks for an interval of the same width. The reason is that its next test has half the
+     * error rate.
      */
     private static final double NEXT_LOOK = 1.3;
 
-    /** The minimum margin between two sessions. With a smaller margin, nearly all answers would be inconclusive. */
+    /** The minimum margin if the two arms were measured at different times. With a smaller margin, nearly all answers would be inconclusive. */
     private static final double BETWEEN_SESSIONS = Math.log(1.10);
 
     private Judge() {}
@@ -56,8 +56,8 @@ public final class Judge {
     }
 
     /**
-     * Judges forks against the forks of an earlier session. The interval includes the usual difference between sessions, which more forks
-     * do not reduce.
+     * Judges forks against the forks of an earlier session. The interval includes the usual difference between sessions. More forks do not
+     * reduce this difference.
      *
      * @param key name of the benchmark that all the forks ran
      */
@@ -97,7 +97,7 @@ public final class Judge {
                 .with(null, remarks);
     }
 
-    /** Returns the question for forks of two sessions, whose margin is at least 10%. */
+    /** Returns the question for forks of two different sessions. Its margin is at least 10%. */
     static Question betweenSessions(final Question question) {
         return question.within(Math.max(BETWEEN_SESSIONS, question.margin()));
     }
@@ -119,7 +119,7 @@ public final class Judge {
                 margin,
                 null,
                 List.of(metric + " of B against A: " + estimate, margin.toString()));
-        // New code that waits a little may still compute for 90% of the time. Only its wall time shows the slowdown.
+        // Check the wall time, too. New code that waits a little may still be judged by its processor time.
         if (twin == null || metric == Metric.WALL_TIME) {
             return verdict;
         }
@@ -135,7 +135,7 @@ public final class Judge {
         return verdict;
     }
 
-    /** Adds the remarks to a verdict on pairs. If its interval is too wide, also adds how many more pairs it needs. */
+    /** Adds the remarks to a verdict on pairs of forks. If the interval is too wide, also adds the number of further pairs that are needed. */
     static Verdict advise(
             final Verdict verdict, final Estimate estimate, final Question question, final List<String> remarks) {
         if (verdict.outcome() != Outcome.INCONCLUSIVE || question.answer(estimate) != Outcome.INCONCLUSIVE) {
@@ -150,7 +150,7 @@ public final class Judge {
     }
 
     /**
-     * Returns the estimated number of additional pairs that would decide the question; {@code null} if there are too many.
+     * Returns the estimated number of additional pairs that would decide the question; {@code null} if too many would be needed.
      *
      * <p>If the effect is beyond the margin, the interval must shrink until it excludes 0. Otherwise it must shrink until it excludes the
      * margin. Its width is proportional to {@code 1 / sqrt(pairs)}.

@@ -23,11 +23,11 @@ public enum Metric implements Quantity {
         }
     };
 
-    /** Minimum share of processor time in the wall time for code that never waits. It is measured in the least disturbed forks. */
+    /** Minimum ratio of processor time to wall time for code that never waits. The ratio is taken from the least disturbed forks. */
     private static final double LEAST_SHARE = 0.9;
 
     /**
-     * Maximum share of processor time in the wall time. Above it, other threads do part of the work, and only the wall time shows how long
+     * Maximum ratio of processor time to wall time. Above this ratio, other threads do part of the work. Then only the wall time shows how long
      * the code waits for them.
      */
     private static final double LARGEST_SHARE = 1.25;
@@ -49,8 +49,8 @@ public enum Metric implements Quantity {
      * used, which includes waiting. Both arms must pass this check separately. Otherwise, new code that waits could hide its slowdown.
      *
      * <p>A thread that is ready to run but has no processor counts as computing. So a benchmark that never sleeps is recognised on a busy
-     * machine, too. Old records do not contain that waiting time. So the check uses the upper quartile of the forks: even a busy machine
-     * leaves some forks almost undisturbed.
+     * machine, too. Old records do not say how long threads waited for a processor. The check therefore uses the upper quartile of the forks.
+     * Even a busy machine leaves some forks almost undisturbed.
      */
     static Metric choose(final List<ForkRecord> armA, final List<ForkRecord> armB) {
         return computes(armA) && computes(armB) ? PROCESSOR_TIME : WALL_TIME;
@@ -74,7 +74,7 @@ public enum Metric implements Quantity {
                         .toArray());
         final double time = Math.exp(WALL_TIME.logOf(fork));
         final double computed = Math.exp(PROCESSOR_TIME.logOf(fork)) / time;
-        // Threads may also wait for a processor just before and after an iteration, which must not count.
+        // Limit the queued time, because it may include waits just before and after the iteration.
         return computed + Math.min(queued / time, Math.max(0, 1 - computed));
     }
 
@@ -91,8 +91,8 @@ public enum Metric implements Quantity {
     }
 
     /**
-     * Returns the logarithm of the ratio between the times of two forks whose iterations took turns. This is the median of the ratios over
-     * the rounds. If the numbers of iterations differ, it is the ratio of the medians.
+     * Returns the logarithm of the ratio between the times of two forks whose iterations took turns. Each round gives one ratio, and the median
+     * of these ratios is used. If the forks have different numbers of iterations, the ratio of their median times is used.
      */
     @Override
     public double logRatio(final ForkRecord one, final ForkRecord other) {

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The known differences between measurements of identical code, by benchmark and quantity. They come from sessions of the same commit, and
- * from parts of recordings that are as long as a session.
+ * The known differences between measurements of identical code, by benchmark and quantity. One source is several sessions of the same commit.
+ * The other source is recordings, which are cut into parts of the length of a session.
  */
 public final class NoiseHistory {
     /** An empty history. */
     public static final NoiseHistory NONE = new NoiseHistory(List.of(), List.of());
 
-    /** Number of forks in one part of a recording. A baseline has the same number. */
+    /** Number of forks in one part of a recording. A baseline has the same number of forks. */
     private static final int PIECE = 15;
 
     private final List<List<ForkRecord>> recordings;
@@ -41,7 +41,7 @@ public final class NoiseHistory {
                 List.of());
     }
 
-    /** Returns a copy that also contains these sessions, of any commits. */
+    /** Returns a copy with the same recordings and with these sessions. The sessions may belong to different commits. */
     public NoiseHistory with(final List<Session> known) {
         return new NoiseHistory(recordings, known);
     }

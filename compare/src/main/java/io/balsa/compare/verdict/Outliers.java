@@ -5,8 +5,8 @@ import java.util.List;
 import org.apache.commons.statistics.descriptive.Quantile;
 
 /**
- * Finds outliers by Tukey's fences. They are labelled and counted, but never removed: a fork that was disturbed by another process really
- * took that long. Rank statistics tolerate outliers, and removing them would allow the user to influence the result.
+ * Finds outliers by Tukey's fences. They are labelled and counted, but never removed: a fork that was disturbed by another process really took
+ * that long. Rank statistics tolerate outliers. Also, a user who removes outliers could influence the result.
  */
 public final class Outliers {
     private static final double INNER = 1.5;

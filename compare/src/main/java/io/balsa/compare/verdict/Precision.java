@@ -3,8 +3,8 @@ package io.balsa.compare.verdict;
 import java.util.Arrays;
 
 /**
- * Decides whether a benchmark has enough forks. This is the case if its intervals are at most half as wide as their margins; more forks
- * would then change hardly any verdict.
+ * Decides whether a benchmark has enough forks. It has enough if each of its intervals is at most half as wide as the margin. More forks would
+ * then rarely change a verdict.
  *
  * <p>The decision uses only the width of an interval, not its position. Stopping as soon as the result looks good would increase the error
  * rate. Stopping at a precise result does not have this problem; {@code ErrorRatesTest} checks this.

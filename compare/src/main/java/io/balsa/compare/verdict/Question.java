@@ -3,15 +3,16 @@ package io.balsa.compare.verdict;
 /**
  * The question of every comparison: is B slower than A by more than a margin?
  *
- * <p>A comparison can be continued with more forks, and is then judged again. Each judgement is called a <em>look</em>. Each look can give
- * a wrong answer. So each look has half the error rate of the previous look: the first uses 95% intervals, the second 97.5%, the third
- * 98.75%. A 95% interval is wrong on the relevant side in 2.5% of comparisons. The sum of 2.5% + 1.25% + ... stays below 5%.
+ * <p>A comparison can be continued with more forks, and is then judged again. Each judgement is called a <em>look</em>. Each look can give a
+ * wrong answer. So each look has half the error rate of the previous look: the first uses 95% intervals, the second 97.5%, the third 98.75%.
+ * Only an error on one side of the interval gives a wrong answer. For a 95% interval, this happens in 2.5% of comparisons. So the total error
+ * rate is 2.5% + 1.25% + ..., which stays below 5%.
  *
  * @param margin the slowdown that the user accepts, as the natural logarithm of a ratio, above 0
  * @param look number of the look at the same comparison, from 1
  */
 public record Question(double margin, int look) {
-    /** Probability of a false alarm at the first look: a change is reported although the code is identical. */
+    /** Probability of a false alarm at the first look. In a false alarm, a change is reported although the code is identical. */
     static final double ALPHA = 0.05;
 
     /** Confidence of the intervals at the first look. */
@@ -47,7 +48,7 @@ public record Question(double margin, int look) {
         return new Question(margin, other);
     }
 
-    /** Returns the same question with another margin, which is a natural logarithm. */
+    /** Returns the same question with another margin. The margin is the natural logarithm of a ratio. */
     public Question within(final double other) {
         return new Question(other, look);
     }
@@ -62,7 +63,7 @@ public record Question(double margin, int look) {
         return 1 - alpha();
     }
 
-    /** Applies the rule: returns the answer for an interval with the confidence of this look. */
+    /** Returns the answer for an estimate. Its interval must have the confidence of this look. */
     public Outcome answer(final Estimate estimate) {
         if (estimate.low() > 0 && estimate.effect() > margin) {
             return Outcome.REGRESSED;

@@ -1,8 +1,9 @@
 package io.balsa.compare.verdict;
 
 /**
- * Selects the ends of a confidence interval among sorted elementary estimates. These are Walsh averages for pairs, or differences between
- * two samples. The distribution of the rank statistic determines how many of them are cut off at each end.
+ * Selects the two ends of a confidence interval from a sorted list of estimates. For pairs, the list contains the averages of any two
+ * differences (Walsh averages). For two samples, it contains all differences between their values. The distribution of the rank statistic
+ * determines how many estimates are cut off at each end.
  */
 final class RankInterval {
     private RankInterval() {}
@@ -10,7 +11,8 @@ final class RankInterval {
     /**
      * Returns the index of the lower end among the sorted estimates, from 0.
      *
-     * @param distribution probability of each value of the statistic, from 0. The probability of 0 must be at most {@code (1 - confidence) / 2}
+     * @param distribution probability of each value of the statistic, from 0. The probability of the value 0 must be at most
+     *     {@code (1 - confidence) / 2}
      */
     static int rank(final double[] distribution, final double confidence) {
         final double tail = (1 - confidence) / 2;

@@ -8,10 +8,10 @@ import org.apache.commons.statistics.inference.MannWhitneyUTest;
 /**
  * Estimates the shift between two samples that are not paired.
  *
- * <p>The class uses the Mann-Whitney test. The estimate is the Hodges-Lehmann estimator: the median of all differences {@code b[j] - a[i]}.
- * The interval is the Moses interval, whose ends are two of these differences (Hollander, Wolfe, Chicken, "Nonparametric Statistical
- * Methods", 4.1 to 4.3). The null distribution is exact for up to {@value #EXACT} values per sample, and normal for larger samples. Ties do
- * not matter for the interval. In the test, they get their mean rank, and the normal approximation is used.
+ * <p>The class uses the Mann-Whitney test. The estimate is the Hodges-Lehmann estimator: the median of all differences {@code b[j] - a[i]}. The
+ * interval is the Moses interval, whose ends are two of these differences (Hollander, Wolfe, Chicken, "Nonparametric Statistical Methods", 4.1
+ * to 4.3). The null distribution is exact for up to {@value #EXACT} values per sample, and normal for larger samples. Ties (equal values) do not
+ * matter for the interval. If there are ties, the test gives them their mean rank and uses the normal approximation.
  */
 public final class RankSum {
     private static final int EXACT = 50;
@@ -72,7 +72,10 @@ public final class RankSum {
         return differences;
     }
 
-    /** Returns the index of the lower end. It is one less than the normal approximation, to be safe. */
+    /**
+     * Returns the index of the interval's lower end, by the normal approximation. The index is reduced by one, so that the interval is not too
+     * narrow.
+     */
     private static int normalRank(final int sizeA, final int sizeB, final double confidence) {
         final double products = (double) sizeA * sizeB;
         final double deviation = Math.sqrt(products * (sizeA + sizeB + 1) / 12);
@@ -81,10 +84,11 @@ public final class RankSum {
     }
 
     /**
-     * Returns the probability of each value of U if all assignments of ranks to the samples are equally likely.
+     * Returns the probability of each value of the Mann-Whitney statistic U. It assumes that all assignments of ranks to the samples are equally
+     * likely.
      *
-     * <p>The largest value belongs to A with probability {@code m / (m + n)}. It is then larger than all {@code n} values of B. Otherwise
-     * it belongs to B.
+     * <p>The calculation is a recurrence over {@code m} values of A and {@code n} values of B. With probability {@code m / (m + n)}, the largest
+     * value belongs to A, and adds {@code n} to U. Otherwise it belongs to B, and adds nothing.
      */
     private static double[] distribution(final int sizeA, final int sizeB) {
         double[][] before = new double[sizeB + 1][sizeA * sizeB + 1];

@@ -14,9 +14,9 @@ import java.util.function.ToDoubleFunction;
  * Measures how reliable the verdicts are on a machine. Recorded forks of identical code are judged repeatedly, as if they were new
  * comparisons.
  *
- * <p>A replayed comparison draws random blocks from the recording, with replacement. It takes as many blocks as fit into ten minutes. In
- * each block, one of the two identical arms is chosen at random as A. A slowdown is simulated in one of two ways. Either the times of B are
- * increased in one benchmark, or B uses the forks of the third arm, which was really slower.
+ * <p>A replayed comparison draws random blocks from the recording, with replacement. It takes as many blocks as fit into ten minutes. In each
+ * block, one of the two identical arms is chosen at random as A. A slowdown is simulated in one of two ways. The first way increases the times
+ * of B in one benchmark. The second way uses the forks of the third arm as B; that arm was really slower.
  */
 public final class Replay {
     /** One of the two identical arms of a recording. */
@@ -71,7 +71,7 @@ public final class Replay {
      *
      * @param slower a benchmark was reported as slower
      * @param notSlower every benchmark was reported as faster or not slower
-     * @param open neither
+     * @param open the comparison gave neither of these answers
      */
     public record Answers(double slower, double notSlower, double open) {
         /**

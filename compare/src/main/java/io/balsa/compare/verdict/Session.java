@@ -3,9 +3,9 @@ package io.balsa.compare.verdict;
 import java.util.Map;
 
 /**
- * The results of one commit in one session.
+ * The results of a session, which is a measurement of one commit at one time.
  *
  * @param commit full hash
- * @param figures values by {@code KEY.FIGURE}: the key of the benchmark and {@link Quantity#figure}
+ * @param figures the measured values; each has the name {@code KEY.FIGURE}, made of the benchmark's key and {@link Quantity#figure}
  */
 public record Session(String commit, Map<String, Double> figures) {}

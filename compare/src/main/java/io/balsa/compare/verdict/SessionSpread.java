@@ -6,19 +6,19 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * The usual difference between measurements of identical code at different times. The forks of a single session do not show this
- * difference, even if there are many.
+ * The usual difference between measurements of identical code at different times. The forks of a single session do not show this difference,
+ * even if there are many forks.
  *
- * <p>The model has random effects: the level of a session is the level of the code plus a random deviation. The size of this deviation is
- * estimated from commits that were measured more than once, as the distances of their sessions from their mean. There are few such commits.
- * So the differences between parts of recordings are also used. They have the weight of {@value #KNOWN} repetitions. If there are too few
- * recordings, a default value is used instead. This is the moderated variance of Smyth 2004, "Linear models and empirical Bayes methods for
- * assessing differential expression in microarray experiments". The noise within the sessions is not subtracted, so the estimate tends to
- * be too large.
+ * <p>This is a random-effects model: the level that a session measures is the true level of the code plus a random deviation. The size of this
+ * deviation is estimated from commits that were measured in several sessions. The estimate uses the distance of each session from the mean of
+ * its commit. There are few such commits. So the differences between parts of recordings are also used. Together, they count as {@value #KNOWN}
+ * repeated sessions. If there are too few recordings, a default value is used instead. The result is the moderated variance of Smyth 2004,
+ * "Linear models and empirical Bayes methods for assessing differential expression in microarray experiments". The noise within the sessions is
+ * not subtracted, so the estimate tends to be too large.
  *
- * <p>An interval between two sessions is widened like the prediction interval of a meta-analysis (Higgins, Thompson, Spiegelhalter 2009).
- * The squares of its half widths grow by {@code (t * sigma)^2} for each of the two sessions. Student's t makes the interval wider if there
- * are few repetitions.
+ * <p>An interval between two sessions is widened like the prediction interval of a meta-analysis (Higgins, Thompson, Spiegelhalter 2009). Each
+ * of the two sessions adds {@code (t * sigma)^2} to the squared half width of the interval. Student's t makes the interval wider if there are
+ * few repetitions.
  *
  * @param sigma standard deviation of the logarithms of the sessions' levels
  * @param repetitions number of sessions, without the first one of each commit
@@ -28,10 +28,10 @@ public record SessionSpread(double sigma, int repetitions, boolean recorded) {
     private static final int KNOWN = 4;
     private static final double GUESS = Math.log(1.05);
 
-    /** Lower limit for the value from recordings, because a recording may have little noise by chance. */
+    /** Minimum for the deviation that is estimated from recordings. It is needed because a recording may have little noise by chance. */
     private static final double LEAST = Math.log(1.01);
 
-    /** Squared distances from the means of groups, with the degrees of freedom. */
+    /** The sum of the squared distances of values from the mean of their group, and its degrees of freedom. */
     private record Pool(double squares, int degrees) {
         static Pool of(final List<double[]> groups) {
             double squares = 0;
@@ -48,7 +48,7 @@ public record SessionSpread(double sigma, int repetitions, boolean recorded) {
     }
 
     /**
-     * Calculates the difference from history. All levels are logarithms.
+     * Calculates the usual difference from earlier measurements. All levels are logarithms.
      *
      * @param recordings levels of the parts of each recording
      * @param commits levels of the sessions of each commit
@@ -63,7 +63,7 @@ public record SessionSpread(double sigma, int repetitions, boolean recorded) {
     }
 
     /**
-     * Widens the interval of two sessions by the difference between sessions.
+     * Widens the interval of a comparison between two sessions, so that it includes the usual difference between sessions.
      *
      * @param confidence the requested confidence
      */
@@ -72,7 +72,7 @@ public record SessionSpread(double sigma, int repetitions, boolean recorded) {
         final double between = t * sigma * Math.sqrt(2);
         final double below = Math.hypot(within.effect() - within.low(), between);
         final double above = Math.hypot(within.high() - within.effect(), between);
-        // The p-value must match the wider interval. The p-value of the test alone would be too small.
+        // The p-value must match the wider interval. The original p-value would be too small.
         final NormalDistribution normal = NormalDistribution.of(0, 1);
         final double z = normal.inverseSurvivalProbability((1 - confidence) / 2);
         final double towardsZero = within.effect() > 0 ? below : above;

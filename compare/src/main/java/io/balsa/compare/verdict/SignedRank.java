@@ -7,12 +7,14 @@ import org.apache.commons.statistics.inference.WilcoxonSignedRankTest;
 /**
  * Estimates the centre of the differences of pairs, and tests whether it is 0.
  *
- * <p>The test is Wilcoxon's signed-rank test. The estimate is the Hodges-Lehmann estimator: the median of the Walsh averages {@code (d[i] +
- * d[j]) / 2, i <= j}. The interval is Tukey's interval, whose ends are two of these averages. The exact null distribution of the
- * signed-rank statistic selects them, for any number of pairs (Hollander, Wolfe, Chicken, "Nonparametric Statistical Methods", 3.1 to 3.3).
+ * <p>The test is Wilcoxon's signed-rank test. The estimate is the Hodges-Lehmann estimator: the median of the Walsh averages
+ * {@code (d[i] + d[j]) / 2, i <= j}. The interval is Tukey's interval, whose ends are two of these averages. For any number of pairs, the ends
+ * are selected with the exact null distribution of the signed-rank statistic. See Hollander, Wolfe, Chicken, "Nonparametric Statistical
+ * Methods", 3.1 to 3.3.
  *
- * <p>Zeros and ties do not matter for the interval. In the test, zeros are ranked but not added to the sum (Pratt), and ties get their mean
- * rank. The p-value then comes from the normal approximation with a correction for ties. Measured times are almost never equal.
+ * <p>Differences of 0 and ties (equal differences) do not matter for the interval. In the test, zeros are ranked but not added to the sum
+ * (Pratt), and ties get their mean rank. The p-value then comes from the normal approximation with a correction for ties. This case is rare,
+ * because measured times are almost never equal.
  */
 public final class SignedRank {
     private SignedRank() {}

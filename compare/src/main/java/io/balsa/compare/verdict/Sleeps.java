@@ -9,12 +9,12 @@ import java.util.stream.IntStream;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * Detects new code that sleeps where the old code did not. The mean time does not show one sleep in a thousand operations. High percentiles
- * do not show it either, because other processes delay slow operations more. But a thread that only computes never sleeps by itself, so
- * counting the sleeps reveals the change.
+ * Detects new code that sleeps where the old code did not. The mean time does not show one sleep in a thousand operations. High percentiles do
+ * not show it either, because other processes cause larger delays. But a thread that only computes never sleeps by itself, so counting the
+ * sleeps reveals the change.
  */
 final class Sleeps {
-    /** Fewer sleeps are ignored, because they may have other causes. */
+    /** Minimum number of sleeps per second. Fewer sleeps are ignored, because the benchmark's code may not be their cause. */
     private static final double LEAST_PER_SECOND = 2;
 
     /** Confidence of the interval. It can be high, because the number of sleeps has hardly any noise. */

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key name of the benchmark, with its parameters
  * @param outcome the verdict
- * @param metric the metric by which it was judged
+ * @param metric the metric by which the benchmark was judged
  * @param estimate the effect of B against A by that metric; {@code null} if there were too few forks
  * @param twin the effect by the other metric, for comparison; {@code null} if not measured
  * @param band the margin
- * @param morePairs estimated number of additional forks of each arm that would decide an inconclusive verdict; null for other verdicts, and
- *     if too many would be needed
+ * @param morePairs estimated number of additional forks of each arm that would decide an inconclusive verdict. It is null for other verdicts, or
+ *     if too many forks would be needed
  * @param reasons the reasons in words, the decisive one first
  */
 public record Verdict(
@@ -27,7 +27,7 @@ public record Verdict(
         @Nullable Integer morePairs,
         List<String> reasons) {
 
-    /** Returns a copy with another outcome, and its reason as the first one. */
+    /** Returns a copy with another outcome. The given reason comes before the existing reasons. */
     Verdict overruled(final Outcome other, final String reason) {
         return new Verdict(key, other, metric, estimate, twin, band, null, joined(List.of(reason), reasons));
     }

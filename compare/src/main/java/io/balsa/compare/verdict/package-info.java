@@ -14,21 +14,21 @@
  *     UNSTABLE              there are too few forks, or the effect changes during the measurement
  * </pre>
  *
- * <p><b>The error rates.</b> If the code is identical, the probability that any benchmark is reported as slower is at most 2.5%. If the
- * code is slower by more than the margin, the probability that it passes is at most 2.5%. With many benchmarks,
- * {@link io.balsa.compare.verdict.Gate} uses Holm's adjustment to keep the first of these two rates. If a comparison is continued, each
- * further look has half the error rate of the previous look. The total error rate of all looks is at most 5%.
+ * <p><b>The error rates.</b> If the code is identical, the probability that any benchmark is reported as slower is at most 2.5%. If the code is
+ * slower by more than the margin, the probability that it passes is at most 2.5%. With many benchmarks, {@link io.balsa.compare.verdict.Gate}
+ * uses Holm's adjustment so that the rate for identical code still holds. If a comparison is continued, it is judged again. Each judgement is
+ * called a look, and has half the error rate of the previous look. The total error rate of all looks is at most 5%.
  *
- * <p><b>The interval.</b> Each fork is one measurement. Iterations in one JVM share its compiled code and its heap, so they are not
- * independent (Georges, Buytaert, Eeckhout 2007, "Statistically rigorous Java performance evaluation"; Kalibera and Jones 2013, "Rigorous
- * benchmarking in reasonable time").
+ * <p><b>The interval.</b> Each fork is one measurement. Iterations in one JVM share its compiled code and its heap, so they are not independent.
+ * See Georges, Buytaert, Eeckhout 2007, "Statistically rigorous Java performance evaluation", and Kalibera and Jones 2013, "Rigorous
+ * benchmarking in reasonable time".
  *
  * <p>Two forks, one of each arm, run at the same time, and their iterations take turns in random order. They form a pair
  * ({@link io.balsa.compare.verdict.ForkPairs}). Each pair gives one number, the logarithm of the ratio of their times. On a shared machine,
- * other processes, heat and drift change the times far more than a typical regression. But they change both forks of a pair. The remaining
- * noise favours neither arm, because the order is random: with identical code, each number is positive or negative with equal probability.
- * {@link io.balsa.compare.verdict.SignedRank} needs no other assumption. Because it uses ranks, a single extreme fork has little influence.
- * No fork is removed; outliers are only labelled ({@link io.balsa.compare.verdict.Outliers}).
+ * other processes, heat and drift change the times far more than a typical regression. But they change both forks of a pair. The remaining noise
+ * favours neither arm, because the order is random. So with identical code, the logarithm is positive or negative with equal probability.
+ * {@link io.balsa.compare.verdict.SignedRank} needs no other assumption. Because it uses ranks, a single extreme fork has little influence. No
+ * fork is removed; outliers are only labelled ({@link io.balsa.compare.verdict.Outliers}).
  *
  * <p><b>The compared values.</b> A {@link io.balsa.compare.verdict.Quantity} is compared. This is processor time if both arms compute all
  * the time, and otherwise wall time ({@link io.balsa.compare.verdict.Metric}). For benchmarks that sample operations, the
@@ -38,16 +38,16 @@
  * <p><b>The number of forks.</b> Some benchmarks vary much more than others. A benchmark stops when its interval is at most half as wide as
  * its margin, and the other benchmarks get its time ({@link io.balsa.compare.verdict.Precision}).
  *
- * <p><b>Saved baselines.</b> If the build of a baseline no longer exists, its saved forks are used. They form no pairs, and the speed of
- * the machine may have changed since then. The interval of {@link io.balsa.compare.verdict.RankSum} is therefore widened by the usual
- * difference between sessions of identical code ({@link io.balsa.compare.verdict.SessionSpread}), and the margin is at least 10%. Such a
- * comparison finds only large changes.
+ * <p><b>Saved baselines.</b> If the build of a baseline no longer exists, its saved forks are used. They form no pairs with the new forks, and
+ * the speed of the machine may have changed since then. The interval of {@link io.balsa.compare.verdict.RankSum} is therefore widened by the
+ * usual difference between sessions of identical code ({@link io.balsa.compare.verdict.SessionSpread}). A session is a measurement of one commit
+ * at one time. A comparison with saved forks has a margin of at least 10%, so it finds only large changes.
  *
  * <p><b>Checks.</b> Tests measure the error rates on simulated noisy machines. {@link io.balsa.compare.verdict.Replay} measures them on
  * recorded forks, and shows how often a slowdown of a given size is found.
  *
  * <p>The tests and intervals are described in Hollander, Wolfe, Chicken, "Nonparametric Statistical Methods". Apache Commons Statistics
- * calculates ranks, p-values and quantiles. The rest is tested against published values.
+ * calculates ranks, p-values and quantiles. The other calculations are tested against published values.
  *
  * <p>All functions are pure. Threading: no shared state. Errors: {@link java.lang.IllegalArgumentException} for forks that no comparison
  * can produce.

@@ -73,7 +73,7 @@ record Benchmark(
         return verdicts.isEmpty() ? null : verdicts.get(0);
     }
 
-    /** Estimates how many more seconds are needed to decide its unclear verdicts; 0 if none or unknown. */
+    /** Estimates how many more seconds are needed to decide the unclear verdicts. Returns 0 if all verdicts are clear, or if the time is unknown. */
     double missingSeconds() {
         final int missingPairs = verdicts.stream()
                 .flatMap(verdict -> Optional.ofNullable(verdict.morePairs()).stream())
@@ -85,21 +85,21 @@ record Benchmark(
         return missingPairs * 2 * secondsPerFork;
     }
 
-    /** Returns the metric by which it was judged; wall time if it was not judged. */
+    /** Returns the metric by which the benchmark was judged; wall time if there is no verdict. */
     Metric metric() {
         final Verdict verdict = verdict();
         return verdict == null ? Metric.WALL_TIME : verdict.metric();
     }
 
-    /** Returns the unit in which its times are shown. */
+    /** Returns the unit in which the benchmark's times are shown. */
     TimeUnit unit() {
         final String recorded = forks.isEmpty() ? "" : forks.get(0).unit();
         return TimeUnit.of(recorded, median(armA.isEmpty() ? armB : armA, Metric.WALL_TIME));
     }
 
     /**
-     * Returns the median over the forks, in the unit of the record. The value of a fork is the median of its iterations. NaN if there are
-     * no forks.
+     * Returns the median over the forks, in the unit of the record. The value of a fork is the median of its iterations. The result is NaN if
+     * there are no forks.
      */
     static double median(final List<ForkRecord> forks, final Metric metric) {
         return Median.withDefaults()
@@ -108,7 +108,7 @@ record Benchmark(
                         .toArray());
     }
 
-    /** Returns the time or percentile of a verdict in one arm, in the unit of the record; empty if unknown. */
+    /** Returns one arm's value for a verdict: a time or a percentile, in the unit of the record. The result is empty if the value is unknown. */
     OptionalDouble level(final Verdict verdict, final List<ForkRecord> arm) {
         if (arm.isEmpty()) {
             return OptionalDouble.empty();

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An axis for effects in percent, with 0 in the middle. Small effects are on a linear scale, large ones are compressed. So a percentile
+ * An axis for effects in percent, with 0 in the middle. The scale is linear for small effects, and compressed for large effects. So a percentile
  * that doubled fits on the same axis as a mean that changed by 1%.
  *
  * @param reach the largest effect on the axis, above 0
  */
 record EffectAxis(double reach) {
-    /** Up to about this effect, the scale is linear. Most changes of interest are smaller. */
+    /** The scale is linear up to an effect of about this many percent. Most changes of interest are smaller. */
     private static final double EVEN = 5;
 
     /** Smallest distance between two labels, as a share of the axis. */

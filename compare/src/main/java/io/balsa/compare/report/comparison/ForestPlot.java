@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Draws all effects with their intervals on a common axis, each with its margin. It is an HTML table with a drawing in the third column, so
- * that long names wrap, numbers are aligned, and the page can be printed.
+ * Draws all effects with their intervals on a common axis, each with its margin. The plot is an HTML table with a drawing in the third column.
+ * In a table, long names wrap and numbers are aligned, and the page can be printed.
  */
 final class ForestPlot {
     private static final int ROW = 26;
     private static final int AXIS = 32;
     private static final double LEAST_REACH = 5;
 
-    /** The axis extends to this multiple of the largest effect. Longer intervals are cut off. */
+    /** To show long intervals, the axis extends up to this multiple of the largest effect. An interval that goes beyond the axis is cut off. */
     private static final double LONGEST = 2.5;
 
     private final SavedComparison comparison;

@@ -102,7 +102,10 @@ final class ForkCharts {
                 List.of());
     }
 
-    /** Returns the value of a fork's median iteration in percent; NaN if the kernel does not report it. */
+    /**
+     * Returns a function that gives the median of a share over a fork's iterations, in percent. It gives NaN if the kernel does not report the
+     * share.
+     */
     private static ToDoubleFunction<ForkRecord> share(final Function<Iteration, @Nullable Double> part) {
         return fork -> PERCENT
                 * Median.withDefaults()
@@ -112,7 +115,10 @@ final class ForkCharts {
                                 .toArray());
     }
 
-    /** Returns the positions of the benchmark's forks in the comparison, and the first and last position of all. */
+    /**
+     * Returns the positions of the benchmark's forks in the comparison. The list also contains the positions of the comparison's first and last
+     * fork.
+     */
     private List<Double> orders() {
         final TreeSet<Double> orders = new TreeSet<>(List.of(0.0));
         benchmark.forks().forEach(fork -> orders.add((double) fork.order()));

@@ -9,7 +9,7 @@ import java.util.Locale;
 import org.apache.commons.statistics.descriptive.Quantile;
 import org.jspecify.annotations.Nullable;
 
-/** Draws the difference of each pair by block, with the margin, the estimate and its interval. */
+/** Draws the difference between the two forks of each block. Also draws the margin, the estimate and its interval. */
 final class PairPlot {
     private static final int HEIGHT = 148;
     private static final int AXIS = 22;
@@ -17,13 +17,16 @@ final class PairPlot {
     private static final int TICKS_Y = 5;
     private static final double LEAST_REACH = 3;
 
-    /** Differences that are more than this many interquartile ranges away are drawn at the edge, with their value. */
+    /**
+     * The axis ignores differences that are more than this many interquartile ranges beyond the quartiles. A difference that does not fit is
+     * drawn at the edge, with its value.
+     */
     private static final double FAR = 3;
 
     /** Leaves space at the edges for the differences that do not fit. */
     private static final double ROOM = 1.3;
 
-    /** Smallest distance between two values that are written, as a share of the width. The other values appear as tooltips. */
+    /** Smallest distance between two labels, as a share of the width. A value without a label appears only as a tooltip. */
     private static final double LABEL_ROOM = 0.13;
 
     private final ForkPairs pairs;

@@ -70,8 +70,8 @@ final class ProcessorPlot {
     }
 
     /**
-     * Draws the points at which both times are equal. This is a straight line if both axes have the same scale, and otherwise a curve made
-     * of pieces.
+     * Draws the points at which both times are equal. If both axes are linear or both are logarithmic, this is a straight line. Otherwise it is
+     * a curve, which is drawn as short straight pieces.
      */
     private void diagonal(final Svg svg) {
         final double low = Math.max(wall.low(), processor.low());

@@ -17,7 +17,7 @@ final class StripPlot {
     private static final int AXIS = 22;
     private static final int TICKS = 6;
 
-    /** Points are shifted up or down by their block, so that equal times do not hide each other. */
+    /** Each point is shifted up or down, depending on its block number. So points with equal times do not hide each other. */
     private static final int SPREAD = 26;
 
     private static final int SPREAD_STEP = 11;

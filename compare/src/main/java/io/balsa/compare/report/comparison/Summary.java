@@ -143,7 +143,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
     }
 
     /**
-     * Returns the estimated time that would decide the inconclusive verdicts. Benchmarks with precise results do not run again when the
+     * Estimates how many minutes are needed to decide the inconclusive verdicts. Benchmarks with precise results do not run again when the
      * comparison is continued.
      */
     private static double minutesToDecide(final SavedComparison comparison) {

@@ -25,7 +25,7 @@ public final class Svg {
                 .append("\">");
     }
 
-    /** Adds a rectangle. Horizontal positions are shares from 0 to 1, vertical ones pixels from the top. */
+    /** Adds a rectangle. Horizontal positions are shares of the width, from 0 to 1. Vertical positions are pixels from the top. */
     public Svg area(final String look, final double fromX, final double toX, final double top, final double height) {
         text.append("<rect class=\"").append(look).append('"');
         attribute("x", share(fromX));
@@ -63,7 +63,7 @@ public final class Svg {
     /**
      * Adds text.
      *
-     * @param anchor part of the text at the position: start, middle or end
+     * @param anchor the part of the text that is placed at {@code x}: start, middle or end
      * @param y position of the base line
      */
     public Svg words(final String look, final String anchor, final double x, final double y, final String words) {

@@ -6,7 +6,7 @@ import io.balsa.compare.report.Format;
  * The unit in which the times of a benchmark are shown.
  *
  * @param name name of the unit, such as {@code µs/op}
- * @param divisor converts from the unit of the record
+ * @param divisor a recorded time is divided by this number to get a time in this unit
  */
 record TimeUnit(String name, double divisor) {
     private static final double MANY = 1e4;

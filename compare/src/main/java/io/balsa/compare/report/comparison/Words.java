@@ -16,7 +16,7 @@ public final class Words {
 
     private Words() {}
 
-    /** Returns a change with its sign; infinite if it has no bound. */
+    /** Returns a change in percent, with its sign. An unbounded change is shown as +∞ or -100%. */
     static String signed(final double logRatio) {
         if (Double.isInfinite(logRatio)) {
             return logRatio > 0 ? "+∞" : "-100%";
@@ -67,7 +67,7 @@ public final class Words {
         return Format.digits(bytes) + " B/op";
     }
 
-    /** Returns a change of the heap that an operation allocates. */
+    /** Returns the allocated bytes per operation before and after a change. */
     static String bytes(final AllocationChange change) {
         return bytes(change.bytesA()) + " to " + bytes(change.bytesB());
     }

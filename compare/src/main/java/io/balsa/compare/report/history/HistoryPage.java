@@ -113,7 +113,7 @@ public final class HistoryPage {
             final Double spread = point.figure().spread();
             values.add(value);
             upper.add(spread == null ? null : value + spread);
-            // The values cannot be negative, so a band below 0 would be wrong. A logarithmic axis could not show it.
+            // Draw no band below 0: the values cannot be negative, and a logarithmic axis could not show it.
             lower.add(spread == null || value <= spread ? null : value - spread);
         }
         final List<Chart.Mark> marks = new ArrayList<>();

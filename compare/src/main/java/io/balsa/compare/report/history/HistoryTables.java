@@ -74,7 +74,7 @@ public final class HistoryTables {
     }
 
     /**
-     * Returns a message that there is no history. It names the machines that have one.
+     * Returns a message that there is no history. If the requested machine is unknown, the message names the known machines.
      *
      * @param machine the requested machine, or part of its name
      * @param metric the requested metric; empty for all
@@ -102,7 +102,7 @@ public final class HistoryTables {
         return record.commit7() + (record.dirty() ? "*" : "");
     }
 
-    /** Returns the cause of a change: the commit, or the range of commits, if both levels were measured together; otherwise "a run". */
+    /** Returns the cause of a change. If both levels were measured together, the cause is a commit or a range of commits. Otherwise it is "a run". */
     static String since(final HistoryRecord record, final Change change) {
         if (!change.isOfCommit()) {
             return "a run";
@@ -118,7 +118,7 @@ public final class HistoryTables {
                 + (change.isOfCommit() ? "" : ", by the code or the machine; compare the commits to find out");
     }
 
-    /** Returns the size of a change in percent, or as a difference if one value is 0 or nearly 0. */
+    /** Returns the size of a change in percent. If one value is 0 or far smaller than the other, returns their difference instead. */
     static String effect(final Change change) {
         final double ratio = change.logRatio();
         return Math.abs(ratio) < MOST
