@@ -5,7 +5,7 @@ import io.balsa.statemachine.Timers;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Starts and stops the timers of a service, and computes a hash of these changes, to compare the replicas. */
+/** Starts and stops the timers of a service, and computes a hash of these changes. The hash is used to compare the replicas. */
 final class ChangedTimers implements Timers {
     private @Nullable Timers timers;
     private long hash;
@@ -55,7 +55,7 @@ final class ChangedTimers implements Timers {
         return hash;
     }
 
-    /** Sets the hash to that of a snapshot. */
+    /** Restores the hash that was saved with a snapshot. */
     void restart(final long newHash) {
         hash = newHash;
     }

@@ -24,13 +24,13 @@ final class Replicas<C, Q, R> {
     private final long seed;
     private final boolean comparesAll;
     private final Map<Long, Applied> applied = new HashMap<>();
-    /** Like {@link #applied}, for the nodes that run a different build than the node that applied the command first. */
+    /** Like {@link #applied}, but for the other build. That is the build that was not the first to apply the command. */
     private final Map<Long, Applied> appliedByOthers = new HashMap<>();
 
     private final @Nullable Function<? super C, ? extends R> model;
     private @Nullable AssertionError problem;
     private boolean hasResults;
-    /** The first command without a result, or empty. */
+    /** Describes the first command that threw an exception; empty if there is none. */
     private String failed = "";
 
     private int queryCount;
@@ -39,7 +39,7 @@ final class Replicas<C, Q, R> {
      * The outcome of a command on one node.
      *
      * @param isPrevious whether the node is not upgraded yet
-     * @param snapshotIndex last command before the snapshot that the node has loaded, or 0
+     * @param snapshotIndex index of the last command in the snapshot that the node has loaded; 0 if it has loaded none
      * @param failure exception of the command, or null
      * @param result encoded result, empty after an exception
      * @param before hash of the state, the events and the timers before the command
@@ -69,7 +69,10 @@ final class Replicas<C, Q, R> {
                     && (hash == other.hash || isPrevious != other.isPrevious);
         }
 
-        /** Returns the message that a client gets. For a rejection, this is the reason. For any other exception, there is no message. */
+        /**
+         * Returns how the command failed, as a text that can be compared. The text includes the message of a rejection, but not the message of
+         * any other exception.
+         */
         private String reason() {
             if (failure == null) {
                 return "none";
@@ -97,7 +100,7 @@ final class Replicas<C, Q, R> {
         return problem;
     }
 
-    /** The run has ended without another problem. Returns a problem if no command had a result, because such a run would prove nothing. */
+    /** Called when the run has ended without a problem so far. Returns a problem if no command had a result, because the run then proves nothing. */
     @Nullable
     AssertionError end() {
         return hasResults ? null : fail("no command has a result; for example: " + failed, null);
@@ -127,7 +130,7 @@ final class Replicas<C, Q, R> {
                         .encode(service.queries().apply(new Random(StateHash.mix(seed, -queryCount))));
     }
 
-    /** Reports a problem, which ends the run. The node may catch the returned error, so each later call throws it again. */
+    /** Reports a problem, which ends the run. The node may catch the returned error, so {@code check} throws it again. */
     AssertionError fail(final String text, final @Nullable Throwable cause) {
         if (problem == null) {
             problem = new AssertionError(text, cause);
@@ -143,7 +146,7 @@ final class Replicas<C, Q, R> {
     }
 
     /**
-     * A node has applied a command.
+     * Called when a node has applied a command.
      *
      * @param version active command version
      */
@@ -187,7 +190,7 @@ final class Replicas<C, Q, R> {
     }
 
     /**
-     * Checks a result against the model. Commands that the nodes reject because of their version are skipped, because the model does not
+     * Checks a result against the model. Skips a command whose version is not active yet. The nodes reject that command, but the model does not
      * know the active version.
      */
     private void checkModel(final long index, final int version, final Applied result) {

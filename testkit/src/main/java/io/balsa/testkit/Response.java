@@ -28,7 +28,7 @@ final class Response implements ResponseWriter {
         length = newLength;
     }
 
-    /** Returns the response. If it is too long, only its length is valid, because a client would not get it either. */
+    /** Returns the response. If the response is too long, returns zero bytes of that length. A client would not get its content either. */
     byte[] toArray() {
         return length > CAPACITY ? new byte[length] : Arrays.copyOf(bytes, length);
     }

@@ -4,7 +4,7 @@ import io.balsa.statemachine.Events;
 import io.balsa.statemachine.StateHash;
 import org.agrona.DirectBuffer;
 
-/** Sends the events of a service, and computes a hash of them, to compare the replicas. */
+/** Sends the events of a service, and computes a hash of them. The hash is used to compare the replicas. */
 final class SentEvents implements Events {
     private Events events = (sessionId, buffer, offset, length) -> NO_SESSION;
     private long hash;
@@ -23,12 +23,12 @@ final class SentEvents implements Events {
         return number;
     }
 
-    /** Returns a hash of the events since the last call of {@link #restart}, or of the given start. */
+    /** Returns the value that was last passed to {@link #restart}, with all later events mixed in. */
     long hash() {
         return hash;
     }
 
-    /** Sets the start of the hash, 0 for no events. */
+    /** Sets the hash to an initial value. The value 0 means that no event was sent. */
     void restart(final long newHash) {
         hash = newHash;
     }

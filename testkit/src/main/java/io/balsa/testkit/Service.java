@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param machines creates the state machine of a node
  * @param previous creates the state machine of a node that is not upgraded yet, or null
  * @param isTyped whether the clients send the version of a command before its bytes, see the description of {@link io.balsa.typed}
- * @param commands draws commands
- * @param queries draws queries, or null
+ * @param commands creates a random command
+ * @param queries creates a random query; null if there are no queries
  * @param model creates a function that returns the expected result of each command; null if there is no model
  */
 record Service<C, Q, R>(
@@ -55,7 +55,7 @@ record Service<C, Q, R>(
                 : encoded;
     }
 
-    /** Returns the command version that must be active for a command. Until then, all nodes reject it. */
+    /** Returns the command version that must be active for a command. Until then, all nodes reject the command. */
     int neededVersion(final C command) {
         return isTyped ? codecs.neededVersion().applyAsInt(command) : 0;
     }

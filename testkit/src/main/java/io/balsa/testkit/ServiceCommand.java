@@ -5,10 +5,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A command of the service. It has the log position of a simulator command.
+ * A command of the service. It borrows its index, term, session and time from a command that the simulator has sent.
  *
- * @param entry the other one
- * @param bytes the command
+ * @param entry the command of the simulator
+ * @param bytes the encoded command of the service
  */
 record ServiceCommand(CommittedCommand entry, byte[] bytes) implements CommittedCommand {
     @Override

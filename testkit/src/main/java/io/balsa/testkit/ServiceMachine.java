@@ -24,13 +24,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of a service on one node, which runs next to the simulator's own state machine of registers. For each register command,
- * the service gets one generated command. That command depends only on the log index.
+ * Runs two state machines on one node: that of a service, and that of the simulator. The simulator's state machine stores registers, which its
+ * clients read and write. For each command to the registers, the service gets one generated command. Within a run, that command depends only on
+ * the log index.
  */
 class ServiceMachine implements SessionStateMachine {
     /**
-     * Length of the start of a snapshot. It contains the index of the last command and a hash of the state. The next fields are the number
-     * of timers, a hash of the events since that command, whether the node had the previous build, and a hash of the changes of timers.
+     * Length of the head of a snapshot, which has six fields. The first two are the index of the last command and a hash of the state. The next
+     * two are the number of expired timers and a hash of the events, both since that command. The fifth says whether the node had the previous
+     * build. The last is a hash of the changes of timers.
      */
     private static final int HEAD_LENGTH = 6 * Long.BYTES;
 
@@ -114,7 +116,10 @@ class ServiceMachine implements SessionStateMachine {
         }
     }
 
-    /** Reports an event other than a command. An exception fails the run here, because a real node would only log it. */
+    /**
+     * Notifies the service of a timer, or of the start or end of a session. If the service throws an exception, the run fails. A real node would
+     * only log the exception.
+     */
     final void tell(final String what, final long id, final Runnable call) {
         replicas.check();
         try {
@@ -271,7 +276,7 @@ class ServiceMachine implements SessionStateMachine {
         registers.close();
     }
 
-    /** Counts a timer. Returns whether the service is notified of it. The result is the same on all nodes. */
+    /** Counts an expired timer. Returns whether the service must be notified of it. The result is the same on all nodes. */
     final boolean takesTimer() {
         idleTimers++;
         return idleTimers <= MOST_IDLE_TIMERS;
@@ -315,7 +320,7 @@ class ServiceMachine implements SessionStateMachine {
         }
     }
 
-    /** The registers, then the head, then the state of the service. */
+    /** A snapshot of three parts, in this order: the registers, the head, and the state of the service. */
     private static final class Parts implements StateSnapshot {
         private final StateSnapshot registers;
         private final StateSnapshot state;

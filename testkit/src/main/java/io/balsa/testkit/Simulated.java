@@ -37,26 +37,26 @@ import org.jspecify.annotations.Nullable;
  * <p>In each run, nodes crash, pause and restart, disks get full, the network is cut, and clients come and go. The run fails if:
  *
  * <ul>
- *   <li>the result of a command, its events, its timers, or the {@link StateMachine#stateHash} after it differs between the nodes
+ *   <li>the nodes differ after a command: in its result, its events, its timers, or the {@link StateMachine#stateHash}
  *   <li>a state differs after a snapshot was saved and loaded
  *   <li>a rejected command or a query changes the state
- *   <li>a command stops a node, or a timer, a snapshot, or the start or end of a session throws an exception
+ *   <li>a command stops a node, or the state machine throws an exception for a timer, a snapshot, or the start or end of a session
  *   <li>a result differs from the result of the {@link #model}
  *   <li>no command has a result, because all are rejected or throw an exception
  * </ul>
  *
- * <p>All nodes share one JVM. So they also share static fields and the iteration order of {@code Set.of} and {@code Map.of}. The simulation
- * cannot find differences that these would cause on real machines.
+ * <p>All nodes share one JVM. So they also share static fields and the iteration order of {@code Set.of} and {@code Map.of}. On real machines,
+ * both can make the replicas differ. The simulation cannot find these differences.
  *
  * <p>Threading: immutable. Each run uses the calling thread only.
  *
  * @param <C> commands
  * @param <Q> queries
- * @param <R> results of both
+ * @param <R> results of commands and queries
  */
 public final class Simulated<C, Q, R> {
     static final int USUAL_RUNS = 20;
-    /** Keep a reference: otherwise, the logger is collected and created again with its default level. */
+    /** This field keeps the logger alive. Otherwise the garbage collector could remove it, and a new logger would have the default level. */
     private static final Logger NODE_EVENTS = Logger.getLogger("io.balsa");
 
     private final Service<C, Q, R> service;
@@ -120,14 +120,14 @@ public final class Simulated<C, Q, R> {
     }
 
     /**
-     * Adds the previous build of the state machine. Each run then begins with it and upgrades one node after another, as a rolling upgrade does.
-     * Some nodes return to the previous build meanwhile.
+     * Adds the previous build of the state machine. Each run then begins with that build and upgrades one node after another, as in a rolling
+     * upgrade. During the upgrade, some nodes return to the previous build.
      *
-     * <p>As long as both builds run, their results and events must be equal, and each must load the snapshots of the other.
+     * <p>As long as both builds run, their results and events must be equal, and each build must be able to load the snapshots of the other.
      *
-     * @param previous creates a state machine of that build, like the one of {@link #cluster}. For a typed one, the classes of its commands can be
-     *     copies
-     * @throws IllegalArgumentException if the new build would start the clock while the previous one, which has none, still runs
+     * @param previous creates a state machine of the previous build, like the supplier in {@link #cluster}. A typed state machine may use its
+     *     own copies of the command classes
+     * @throws IllegalArgumentException if only the new build uses the clock, and would start it while the previous build still runs
      */
     public Simulated<C, Q, R> upgradedFrom(final Supplier<? extends StateMachine> previous) {
         try (StateMachine old = previous.get();
@@ -143,7 +143,7 @@ public final class Simulated<C, Q, R> {
         return new Simulated<>(service.upgradedFrom(previous), runs);
     }
 
-    /** Sets the number of runs, each with other faults. The default is 20. */
+    /** Sets the number of runs, each with different faults. The default is 20. */
     public Simulated<C, Q, R> runs(final int count) {
         return new Simulated<>(service, checkedRuns(count));
     }
@@ -158,8 +158,8 @@ public final class Simulated<C, Q, R> {
     /**
      * Executes the runs, with the seeds from 1 on.
      *
-     * @throws AssertionError if a run fails. The message names the problem, the faults that cause it, the call that repeats the run, and a
-     *     page that shows the run
+     * @throws AssertionError if a run fails. The message names the problem and the faults that cause it. It also contains a call that repeats
+     *     the run, and the path of a page that shows the run
      */
     public void check() {
         for (long seed = 1; seed <= runs; seed++) {
@@ -223,7 +223,10 @@ public final class Simulated<C, Q, R> {
         return ofBalsa == null ? replicas.end() : ofBalsa;
     }
 
-    /** Returns whether both problems are of the same kind: a problem of the service has no subclass. */
+    /**
+     * Returns whether both problems are of the same kind. A problem of the service is a plain {@code AssertionError}; other problems have a
+     * subclass.
+     */
     private static boolean isSame(final AssertionError problem, final @Nullable AssertionError other) {
         return other != null && other.getClass() == problem.getClass();
     }
@@ -246,7 +249,7 @@ public final class Simulated<C, Q, R> {
         return new AssertionError(String.join("\n", lines), problem);
     }
 
-    /** Writes the page to the folder for build results, which is {@code build} with Gradle. */
+    /** Writes the page to the folder for build results. This is Gradle's folder {@code build} if it exists, and otherwise {@code target}. */
     private String writePage(final ServiceRun run, final String intro) {
         final String name;
         try (StateMachine machine = service.machines().get()) {

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>Each run has its own result and its own timeout. After a run has failed, the remaining ones are skipped, because they would usually
- * report the same mistake.
+ * <p>Each run has its own result and its own timeout. After a run has failed, the remaining runs are skipped, because they would usually report
+ * the same mistake.
  *
- * <p>The system property or JUnit parameter {@code balsa.runs} replaces {@link #runs} of all tests, for example in a nightly build.
+ * <p>The system property or JUnit parameter {@code balsa.runs} overrides {@link #runs} for all tests. Use it in a nightly build, for example.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

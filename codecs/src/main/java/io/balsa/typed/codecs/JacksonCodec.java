@@ -26,21 +26,21 @@ import java.util.List;
  *
  * <ul>
  *   <li>Equal objects give equal bytes. The elements of a {@code HashMap} or {@code HashSet} are sorted.
- *   <li>The codec uses fields and ignores getters. A field that is null, 0 or false is left out. So a new field does not change the
- *       encoding until it is used, and old builds can read what new builds write.
- *   <li>A field that the class does not have is an error. To let old clients read the results of a newer service, annotate the class of the
- *       results with {@code @JsonIgnoreProperties(ignoreUnknown = true)}.
+ *   <li>The codec uses fields and ignores getters. A field that is null, 0 or false is left out. So a new field does not change the encoding
+ *       until it has another value. Until then, old builds can read what new builds write.
+ *   <li>Decoding fails if the JSON has a field that the class does not have. To let old clients read the results of a newer service, annotate
+ *       the class of the results with {@code @JsonIgnoreProperties(ignoreUnknown = true)}.
  *   <li>An object of a sealed interface is written with the simple name of its class. So do not rename these classes.
  *   <li>Objects may be nested up to 200 levels deep. Deeper nesting causes an error.
- *   <li>Modules of Jackson on the class path are used, such as {@code jackson-datatype-jsr310} for {@code java.time}.
+ *   <li>The codec uses all Jackson modules on the class path, such as {@code jackson-datatype-jsr310} for {@code java.time}.
  * </ul>
  *
  * <p>Threading: immutable.
  */
 public final class JacksonCodec<T> implements Codec<T> {
     /**
-     * Jackson needs more stack for each level when it reads than when it writes. Without a limit, a command could stop all nodes with a
-     * {@link StackOverflowError}. A third of the usual stack is enough for this depth.
+     * Maximum depth of nested objects. For each level, Jackson needs more stack to read than to write. Without a limit, a command could stop all
+     * nodes with a {@link StackOverflowError}. This depth needs at most a third of the usual stack size.
      */
     private static final int MOST_NESTED = 200;
 

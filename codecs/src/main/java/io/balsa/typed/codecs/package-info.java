@@ -1,7 +1,7 @@
 /**
- * Codecs for {@link io.balsa.typed.TypedStateMachine typed state machines} that need a library.
+ * Codecs for {@link io.balsa.typed.TypedStateMachine typed state machines}. Each of these codecs needs a library.
  *
- * <p>The libraries are optional dependencies. A service that uses a codec adds its library:
+ * <p>The libraries are optional dependencies. To use a codec, add its library to your dependencies:
  *
  * <pre>
  *   JacksonCodec     com.fasterxml.jackson.core:jackson-databind

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  * new NodeMeters(node).bindTo(registry);
  * }</pre>
  *
- * <p>The names have dots, and the unit is separate: {@code balsa_state_age_seconds} becomes {@code balsa.state.age} in seconds. A registry for
- * Prometheus restores the original name. Each meter has the id of its node as the tag {@code node_id}.
+ * <p>Micrometer's names use dots, and do not contain the unit. So {@code balsa_state_age_seconds} becomes {@code balsa.state.age}, with the unit
+ * seconds. A registry for Prometheus restores the original name. Each meter has the id of its node as the tag {@code node_id}.
  *
- * <p>Micrometer cannot import an existing histogram. For {@code balsa_commit_seconds}, there is a timer {@code balsa.commit} with count and
- * sum, and gauges {@code balsa.commit.histogram} with the cumulative count for each bucket. As usual, the tag {@code le} contains the limit
- * in seconds.
+ * <p>Micrometer cannot import an existing histogram. So {@code balsa_commit_seconds} becomes a timer and several gauges. The timer
+ * {@code balsa.commit} has the count and the sum. Each gauge {@code balsa.commit.histogram} has the cumulative count of one bucket. Its tag
+ * {@code le} contains the upper limit of the bucket in seconds.
  *
  * <p>Threading: any thread. Ownership: the registry refers to the node until its meters are removed.
  */
