@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Reads an archive without changing it. Nodes may write to it meanwhile. It verifies every checksum. It also checks that each entry can be
- * replayed from a snapshot or from the empty state.
+ * Reads an archive without changing it. Nodes may write to the archive meanwhile. This class verifies every checksum. It also checks that each
+ * entry can be replayed from a snapshot or from the empty state.
  *
  * <p>Threading: one owner; does blocking disk I/O. Errors: damage is reported in the result. A {@link StorageException} means that a folder
  * cannot be listed, that a file has another format, or that the files belong to different logs.
  */
 public final class ArchiveCheck {
-    /** Maximum number of attempts, because a running node may delete its oldest files during the check. */
+    /** Maximum number of attempts. A check is repeated if a running node has deleted its oldest files during the check. */
     private static final int ATTEMPTS = 3;
 
     private static final ArchiveOwner NO_OWNER = new ArchiveOwner(0, 0, "");
@@ -87,11 +87,11 @@ public final class ArchiveCheck {
     }
 
     /**
-     * Passes the marks and entries in the folder of a node to the consumers. It leaves out damaged parts, and may repeat entries. So the consumer
-     * must accept only the next index.
+     * Reads the folder of a node, and passes its time marks and entries to the consumers. This method skips damaged parts, and may repeat
+     * entries. So the consumer must ignore each entry that does not have the next index.
      *
      * @param fromIndex files that end before this index are skipped
-     * @param isDone asked before each file
+     * @param isDone called before each file; if it returns true, the file is skipped
      */
     public static void forEachEntry(
             final Disk disk,
@@ -148,7 +148,7 @@ public final class ArchiveCheck {
     }
 
     private void scan(final Path path, final FrameReader reader, final SpanFinder finder) {
-        // If the head is damaged, only the file name tells which entries it has.
+        // If the head is damaged, only the file name tells which entries the file has.
         final long knownIndex = highestIndex;
         highestIndex = Math.max(knownIndex, ArchiveNames.indexOf(path));
         final EntryFile file = open(path);

@@ -7,8 +7,10 @@ import java.nio.file.Path;
  *
  * @param directory an existing directory, in which the node creates its folder
  * @param nodeId id of the node
- * @param maxBytes size limit of the folder; above it, the oldest files are deleted. The newest base and the entries after it always stay
- * @param unnoticedMs longest time in which a node may believe that it is up to date, although it has lost contact with the cluster
+ * @param maxBytes size limit of the folder; above it, the oldest files are deleted. The newest snapshot and the entries after it are never
+ *     deleted
+ * @param unnoticedMs longest time until a node notices that it has lost contact with the cluster. During this time, it believes that it is up to
+ *     date
  */
 public record ArchiveConfig(Path directory, int nodeId, long maxBytes, long unnoticedMs) {
     private static final long MOST_FILE_BYTES = 64 << 20;

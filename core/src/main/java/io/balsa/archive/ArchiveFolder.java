@@ -31,7 +31,7 @@ final class ArchiveFolder implements AutoCloseable {
     private final NavigableMap<Path, SnapshotFile> snapshots = new TreeMap<>();
 
     /**
-     * Opens the folder, and creates it if necessary. The directory above it is never created. It may be missing because a disk is not
+     * Opens the folder, and creates it if necessary. The parent directory is never created, because it may be missing only because a disk is not
      * mounted. The archive would then fill another disk, perhaps the disk of the log.
      */
     ArchiveFolder(final Disk disk, final ArchiveConfig config) throws IOException {
@@ -42,7 +42,7 @@ final class ArchiveFolder implements AutoCloseable {
         this.disk = disk;
         path = ArchiveNames.nodeFolder(config.directory(), config.nodeId());
         disk.createDirectory(path);
-        // An earlier process may have ended before it synced these names.
+        // An earlier process may have ended before it synced these directories.
         disk.syncDirectory(config.directory());
         disk.syncDirectory(path);
         lock = disk.lock(
@@ -81,7 +81,8 @@ final class ArchiveFolder implements AutoCloseable {
     }
 
     /**
-     * Returns whether the files belong to the log of the node. False if the files have an origin, and the node does not know its own yet.
+     * Returns whether the files belong to the log of the node. Returns false while the files name the origin of their log, but the node does not
+     * know its own origin yet.
      *
      * @throws StorageException if they belong to another log
      */
@@ -112,7 +113,7 @@ final class ArchiveFolder implements AutoCloseable {
                 && entries.values().stream().allMatch(file -> file.head().lengthBytes() == EntryFileHead.LENGTH);
     }
 
-    /** Returns the index of the newest base. */
+    /** Returns the index of the newest base: the index of the newest snapshot, or 0 if there is none. */
     long baseIndex() {
         final Map.Entry<Path, SnapshotFile> newest = snapshots.lastEntry();
         return newest == null ? 0 : newest.getValue().head().index();
@@ -132,7 +133,7 @@ final class ArchiveFolder implements AutoCloseable {
         return last;
     }
 
-    /** Returns the last index of the newest span. */
+    /** Returns the last index of the newest span. A span is a base and the entries that follow it without a gap. */
     long lastIndex() {
         final EntryFile last = lastFile();
         return last == null ? baseIndex() : last.head().lastIndex();
@@ -160,7 +161,7 @@ final class ArchiveFolder implements AutoCloseable {
         entries.put(file.path(), file);
     }
 
-    /** Returns the file that begins with the first index of a head, and creates it with this head if necessary. */
+    /** Returns the file that begins at {@code head.firstIndex()}. If there is no such file, creates it with this head. */
     EntryFile begin(final EntryFileHead head) throws IOException {
         final EntryFile existing = entries.get(ArchiveNames.entries(path, head.firstIndex()));
         final EntryFile file = existing == null ? EntryFileWriter.create(disk, path, head) : existing;
@@ -168,7 +169,7 @@ final class ArchiveFolder implements AutoCloseable {
         return file;
     }
 
-    /** Copies a snapshot of the node that is newer than the newest base. */
+    /** Copies a snapshot of the node. The snapshot must be newer than the newest base. */
     void add(final SnapshotFile snapshot, final LongConsumer progress) throws IOException {
         final long freeBytes = disk.freeBytes(path).getAsLong();
         if (freeBytes < snapshot.length()) {
@@ -178,7 +179,7 @@ final class ArchiveFolder implements AutoCloseable {
         }
         final Path copy = ArchiveNames.snapshot(path, snapshot.head().index());
         if (disk.exists(copy)) {
-            // The file is damaged. Otherwise it would be the newest base.
+            // The existing file is damaged. If it were intact, it would already be the newest base.
             disk.delete(copy);
         }
         snapshots.put(copy, SnapshotCopy.copy(disk, snapshot.path(), copy, progress));
@@ -190,8 +191,7 @@ final class ArchiveFolder implements AutoCloseable {
             if (bytes() <= maxBytes) {
                 return;
             }
-            // Older snapshots are deleted first. Without the entries after them, they would look like the start of a
-            // gap.
+            // Delete older snapshots before their entries. A snapshot without its entries would look like a gap.
             final List<Path> older =
                     new ArrayList<>(snapshots.headMap(base.path()).keySet());
             entries.values().stream()

@@ -10,8 +10,8 @@ import java.util.List;
  * @param owner the log that the folder contains; its cluster id is 0 if no file can be read
  * @param spans the states that can be restored, oldest first
  * @param problems one line for each damaged file and each gap
- * @param highestIndex highest index that was ever archived, as far as known. It is beyond the last span if entries are damaged or cannot be
- *     replayed
+ * @param highestIndex highest index that was ever archived, as far as known. If entries are damaged or cannot be replayed, this index is beyond
+ *     the last span
  * @param bytes length of the files
  */
 public record ArchiveReport(

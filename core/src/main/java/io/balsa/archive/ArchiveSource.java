@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * of the archiver.
  */
 public interface ArchiveSource {
-    /** Returns the identity of the log. Its origin is 0 until the node knows a committed one. */
+    /** Returns the identity of the log. Its origin is 0 until the node knows that the origin is committed. */
     ArchiveOwner owner();
 
     /** Returns the index of the last applied entry. */
@@ -17,7 +17,7 @@ public interface ArchiveSource {
     /** Returns the time of this machine. */
     long timeMs();
 
-    /** Returns the last time at which the node had applied everything that was committed, or 0 if that has not happened since its start. */
+    /** Returns the last time at which the node had applied all committed entries. Returns 0 if that has not happened since the start of the node. */
     long currentMs();
 
     /** Returns the newest snapshot of the node, or null if there is none. */

@@ -6,11 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of an archive without a gap: all states from the first base to the last entry. Times are milliseconds since 1970.
+ * A part of an archive that has no gap. It can restore each state from its first base to its last entry. A base is a state from which entries
+ * can be replayed. Times are milliseconds since 1970.
  *
  * @param bases the bases, at least one, oldest first
  * @param lastIndex index of the last entry
- * @param lastTerm its term
+ * @param lastTerm term of the last entry
  * @param untilMs the span has all entries that were committed before this time; 0 if not known
  * @param firstClockMs time in the first entry that sets the clock of the cluster, {@link Long#MAX_VALUE} if there is none
  */
@@ -18,7 +19,7 @@ public record ArchiveSpan(List<Base> bases, long lastIndex, long lastTerm, long 
     /**
      * A state from which entries can be replayed.
      *
-     * @param snapshot its file, or null for the empty state
+     * @param snapshot the snapshot file with this state, or null for the empty state
      * @param index index of its last entry
      * @param timeMs a time at which this state already existed, {@link Long#MAX_VALUE} if none is known
      */

@@ -13,10 +13,10 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the archive of a running node. Each call of {@link #doWork} brings it up to date.
+ * Keeps the archive of a running node. Each call of {@link #doWork} brings the archive up to date.
  *
- * <p>Threading: one thread, which has no other work, because the disk may block it for an unlimited time. Any thread may call {@link #failure},
- * {@link #lagNs}, {@link #bytes} and {@link #cancelSnapshots}.
+ * <p>Threading: one thread. The thread must have no other work, because the disk may block it for an unlimited time. Any thread may call
+ * {@link #failure}, {@link #lagNs}, {@link #bytes} and {@link #cancelSnapshots}.
  *
  * <p>Errors: none are thrown. After a failure, the archiver closes its files. The next attempt reads them again from the disk.
  */
@@ -74,7 +74,7 @@ public final class Archiver implements AutoCloseable {
             if (archive != null && isOwn) {
                 copyEntries(archive);
                 copySnapshot(archive);
-                // Copying entries failed while the snapshot was copied, so the archive is closed.
+                // If the archive is closed now, copying entries has failed during the snapshot. Keep that failure.
                 failure = open == null ? failure : null;
             }
         } catch (final IOException | RuntimeException | OutOfMemoryError e) {
@@ -117,8 +117,8 @@ public final class Archiver implements AutoCloseable {
         final long lastIndex = folder.lastIndex();
         if (lastIndex + 1 < log.firstIndex() && lastIndex < index) {
             final boolean isGap = !folder.isEmpty();
-            // Only this file names the origin. Without this file, entries of another log could be appended to the
-            // snapshot after a crash.
+            // Create the entry file first, because a snapshot does not name the origin of its log. Otherwise, after a
+            // crash, entries of another log could be appended after the snapshot.
             archive.entries().beginAfter(index, 0);
             if (tryAdd(archive, snapshot) && isGap) {
                 node.onGap(lastIndex + 1, index);
@@ -142,7 +142,7 @@ public final class Archiver implements AutoCloseable {
         } catch (final CancellationException e) {
             return false;
         } catch (final IOException | StorageException e) {
-            // The node may have replaced the snapshot with a newer one before it was opened here.
+            // This is not a failure if the node has replaced the snapshot with a newer one in the meantime.
             if (snapshot.equals(node.newestSnapshot())) {
                 snapshotFailure = describe(e);
                 nextSnapshotNs = clock.nanoTime() + SNAPSHOT_RETRY_NS;
@@ -194,7 +194,10 @@ public final class Archiver implements AutoCloseable {
         return reason == null ? snapshotFailure : reason;
     }
 
-    /** Returns how long ago the archive last had all applied entries, in nanoseconds. The result is at most the time since the start. */
+    /**
+     * Returns the time in nanoseconds since the archive last contained all applied entries. If it has not caught up yet, returns the time since
+     * the start of the archiver.
+     */
     public long lagNs() {
         return Math.max(0, clock.nanoTime() - copiedNs);
     }

@@ -50,8 +50,8 @@ final class EntryCopier implements AutoCloseable {
      * @return false if the log no longer has the next entry, or if the node is still behind its archive
      */
     boolean copy() throws IOException {
-        // The order of these reads matters. The entries up to the index then include all that were committed at
-        // newCurrentMs, and none committed after nowMs.
+        // Read the three values in this order. Then all entries that were committed at newCurrentMs are at or before
+        // appliedIndex. And all entries up to appliedIndex were committed before nowMs.
         final long newCurrentMs = node.currentMs();
         final long appliedIndex = node.appliedIndex();
         final long nowMs = node.timeMs();
@@ -79,7 +79,7 @@ final class EntryCopier implements AutoCloseable {
         }
     }
 
-    /** Appends entries up to an index, or until the file is complete. Returns false if the log does not have the next one. */
+    /** Appends entries up to an index, or until the file is complete. Returns false if the log does not have the next entry. */
     private boolean fill(final EntryFileWriter file, final long appliedIndex, final long nowMs) throws IOException {
         boolean isMarked = false;
         while (file.lastIndex() < appliedIndex && file.lengthBytes() < config.fileBytes()) {
@@ -121,8 +121,7 @@ final class EntryCopier implements AutoCloseable {
             throw folder.foreign("different entry=" + lastIndex);
         }
         if (lastIndex < copiedIndex) {
-            // Files were deleted. The entries that are copied again are older than the time that this copier has
-            // reached.
+            // Files were deleted, so old entries are copied again. The archive is no longer complete up to currentMs.
             currentMs = 0;
             committedMs = 0;
         }
@@ -135,7 +134,7 @@ final class EntryCopier implements AutoCloseable {
         return writer;
     }
 
-    /** Creates the file for the entries after an index, unless it exists. */
+    /** Returns the file for the entries after an index. Creates the file if it does not exist. */
     EntryFile beginAfter(final long index, final int seal) throws IOException {
         return folder.begin(
                 new EntryFileHead(node.owner(), index + 1, index, seal, EntryFileHead.LENGTH, node.timeMs(), 0));

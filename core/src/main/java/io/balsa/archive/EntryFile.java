@@ -20,7 +20,7 @@ import org.agrona.DirectBuffer;
  * @param head its first record
  */
 record EntryFile(Path path, EntryFileHead head) {
-    /** Maximum number of attempts to read the head, because a running node may write it at the same time. */
+    /** Maximum number of attempts to read the head, because a running node may write the head at the same time. */
     private static final int HEAD_ATTEMPTS = 3;
 
     /**
@@ -50,7 +50,7 @@ record EntryFile(Path path, EntryFileHead head) {
     }
 
     /**
-     * Passes all marks and entries to the consumers, in order.
+     * Passes all time marks and entries to the consumers, in order.
      *
      * @throws StorageException at the first damage
      */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner the log that the entries come from
  * @param firstIndex index of the first entry
- * @param lastIndex index of the last entry; without entries, the index before the first one
+ * @param lastIndex index of the last entry; {@code firstIndex - 1} if the file has no entries
  * @param lastSeal checksum of the entry at {@code lastIndex}, 0 if not known
  * @param lengthBytes end of the durable entries in the file
  * @param createdMs time at which the file was created

@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Appends entries to a file of the archive. Readers see them only after {@link #commit}.
  *
- * <p>Threading: one owner. Errors: after an {@link IOException}, the caller must close the writer. A new one continues after the last commit.
+ * <p>Threading: one owner. Errors: after an {@link IOException}, the caller must close the writer. A new writer continues after the last commit.
  */
 final class EntryFileWriter implements AutoCloseable {
     private final DiskFile file;
@@ -56,7 +56,7 @@ final class EntryFileWriter implements AutoCloseable {
         write(markBytes.clear());
     }
 
-    /** Appends the frames of the next entries, with index and checksum of the last one. */
+    /** Appends the frames of the next entries. {@code index} and {@code seal} are the index and the checksum of the last of these entries. */
     void append(final ByteBuffer frames, final long index, final int seal) throws IOException {
         write(frames);
         lastIndex = index;

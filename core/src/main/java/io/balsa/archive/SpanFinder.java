@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /**
- * Groups the snapshots and entries of an archive into {@linkplain ArchiveSpan spans}. The caller passes the files in the order of their
- * first indexes. They may overlap.
+ * Groups the snapshots and entries of an archive into {@linkplain ArchiveSpan spans}. The caller passes the files in the order of their first
+ * indexes. The files may overlap.
  *
  * <p>Threading: one owner.
  */
@@ -29,7 +29,7 @@ final class SpanFinder implements EntryConsumer {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TimeEntryDecoder time = new TimeEntryDecoder();
 
-    /** The bases of the current run of entries. Entries can be replayed only from a base. */
+    /** The bases of the current sequence of entries without a gap. Entries can be replayed only from a base. */
     private final List<Base> bases = new ArrayList<>();
 
     private long lastIndex = -1;
@@ -40,7 +40,7 @@ final class SpanFinder implements EntryConsumer {
     private long firstClockIndex;
     private long markMs;
 
-    /** @param snapshots the undamaged ones, oldest first */
+    /** @param snapshots the undamaged snapshots, oldest first */
     SpanFinder(final List<SnapshotFile> snapshots, final Consumer<String> problems) {
         this.snapshots = new ArrayDeque<>(snapshots);
         this.problems = problems;
@@ -97,12 +97,12 @@ final class SpanFinder implements EntryConsumer {
         }
     }
 
-    /** All entries of a file were read without damage. */
+    /** Called after all entries of a file were read without damage. */
     void onFileEnd(final EntryFileHead head) {
         untilMs = Math.max(untilMs, head.completeMs());
     }
 
-    /** Returns the spans, after all files. */
+    /** Returns the spans. Call this after the last file. */
     List<ArchiveSpan> spans() {
         endRun(Long.MAX_VALUE);
         return spans;
@@ -131,8 +131,8 @@ final class SpanFinder implements EntryConsumer {
     }
 
     /**
-     * Corrects the time of a base. If a base is before the first time entry of the log, it already existed at that time. The node may have
-     * copied it much later.
+     * Corrects the time of a base. The node may have copied the base long after its state existed. If the base is before the first entry that
+     * sets the clock, its state already existed at the time in that entry.
      */
     private Base withClock(final Base base) {
         return base.index() < firstClockIndex

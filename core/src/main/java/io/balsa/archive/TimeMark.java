@@ -9,10 +9,10 @@ import org.agrona.MutableDirectBuffer;
  * Records when a node applied the entries between this mark and the next one. The time comes from the clock of that node. Times are
  * milliseconds since 1970.
  *
- * <p>In a file, it is a frame whose type, term and index are 0. The payload contains the two times.
+ * <p>In a file, a mark is a frame whose type, term and index are 0. The payload contains the two times.
  *
- * @param afterMs last time at which the node was up to date without these entries, 0 if not known
- * @param beforeMs time at which the node had applied all of them
+ * @param afterMs last time at which the node was up to date and did not have these entries yet; 0 if not known
+ * @param beforeMs time at which the node had applied all of these entries
  */
 public record TimeMark(long afterMs, long beforeMs) {
     private static final int TYPE = 0;

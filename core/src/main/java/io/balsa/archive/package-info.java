@@ -1,6 +1,6 @@
 /**
- * The archive: a copy of a node's committed log, and snapshots from which it can be replayed. It allows restoring the state at any point in
- * time.
+ * The archive: a copy of a node's committed log, and snapshots from which that log can be replayed. With the archive, you can restore the state
+ * at any point in time.
  *
  * <pre>
  *   Archiver          keeps the archive of a running node; decides when to copy a snapshot, and handles failures
@@ -31,20 +31,20 @@
  *   +-------+------+-------+-------+-- ... --+------+-------+-----------+
  * </pre>
  *
- * <p>The archive contains entries instead of whole segments. A segment may end with entries that were never committed, and the last segment of
- * a quiet cluster is not complete for a long time.
+ * <p>The archive contains entries instead of whole segments. One reason is that a segment may end with entries that were never committed. Also,
+ * in a cluster with few writes, the last segment takes a long time to fill.
  *
  * <h2>Crashes</h2>
  *
- * <p>A file gets its name when its head is durable. Entries are synced before the length in the head is updated, and the head fits into one
- * sector. So every byte up to {@code lengthBytes} is valid after any crash. An invalid byte there means damage. The node copies any later
- * entries again from its log.
+ * <p>A file gets its final name only after its head is durable. Entries are synced before the length in the head is updated, and the head fits
+ * into one sector. So every byte up to {@code lengthBytes} is valid after any crash. An invalid byte in that range means damage. After a crash,
+ * the node copies the entries beyond {@code lengthBytes} again from its log.
  *
  * <h2>Time</h2>
  *
- * <p>If the state machine uses the clock of the cluster, the log itself contains the times. For other state machines, a mark before each
- * batch says when the node has applied it. The head records the time up to which the archive is complete. This distinguishes a quiet
- * cluster from an archive that has stopped.
+ * <p>If the state machine uses the clock of the cluster, the log itself contains the times. For other state machines, a time mark before each
+ * batch of entries says when the node applied that batch. The head records the time up to which the archive is complete. This time shows whether
+ * the cluster had no writes, or whether the archive stopped.
  *
  * <h2>The node never waits</h2>
  *

@@ -33,8 +33,9 @@ import org.agrona.collections.MutableReference;
  *
  * <p>{@link NodeRestore} then creates the nodes of a new cluster from the backup.
  *
- * <p>Threading: one owner; does blocking disk I/O. Errors: {@link IllegalArgumentException} if the archive does not have the requested
- * state, {@link StorageException} if it cannot be read, {@link io.balsa.statemachine.ApplyException} if the state machine fails.
+ * <p>Threading: one owner; does blocking disk I/O. Errors: {@link IllegalArgumentException} if the archive does not have the requested state,
+ * and {@link StorageException} if the archive cannot be read. An {@link io.balsa.statemachine.ApplyException} is thrown if the state machine
+ * fails.
  */
 public final class ArchiveBackup {
     private static final long NO_LIMIT = Long.MAX_VALUE;
@@ -85,10 +86,10 @@ public final class ArchiveBackup {
 
     /**
      * Restores the state at a given time. With a {@link io.balsa.statemachine.TimedStateMachine}, the state has all commands that were
-     * acknowledged until then. It may also have commands from up to {@code timeStepMs} later. With any other state machine, it has no later
-     * command, but may lack commands from just before that time.
+     * acknowledged until then. The state may also have commands that arrived up to {@code timeStepMs} later. With any other state machine, the
+     * state has no later command. But it may lack commands from just before that time.
      *
-     * @param stateMachines creates empty state machines, which are closed here or with the result
+     * @param stateMachines creates empty state machines. The result closes the one that it uses, and this method closes the others
      */
     public ReplayedState atTime(final Supplier<? extends StateMachine> stateMachines, final Instant time) {
         final long timeMs = time.toEpochMilli();
@@ -102,7 +103,7 @@ public final class ArchiveBackup {
         return replay(part, stateMachines, index, NO_LIMIT);
     }
 
-    /** Restores the newest state. Fails if the archive had an even newer state that damage or a gap makes unreachable. */
+    /** Restores the newest state. Fails if the archive once had newer entries that cannot be restored, because of damage or a gap. */
     public ReplayedState newest(final Supplier<? extends StateMachine> stateMachines) {
         final long index =
                 parts.stream().mapToLong(part -> part.span().lastIndex()).max().orElse(0);
@@ -115,15 +116,16 @@ public final class ArchiveBackup {
         return atIndex(stateMachines, index);
     }
 
-    /** Returns the folder with the newest state. If there are several, returns the one that goes back furthest without a gap. */
+    /** Returns the folder with the newest state. If several folders have that state, returns the folder with the longest history without a gap. */
     public ArchiveReport fullestNode() {
         return fullest().node();
     }
 
     /**
-     * Applies the newest span of {@link #fullestNode} from its beginning, so that a tool can observe the effects of all its commands.
+     * Applies all entries in the newest span of {@link #fullestNode}, so that a tool can observe the effects of the commands. A span is a part
+     * of an archive without a gap.
      *
-     * @param stateMachine an empty state machine, which is closed here
+     * @param stateMachine an empty state machine; this method closes it
      * @return the index after which entries were applied: the index of a snapshot, or 0
      */
     public long replayHistory(final StateMachine stateMachine) {
@@ -191,8 +193,8 @@ public final class ArchiveBackup {
     }
 
     /**
-     * Loads the newest base before the requested state. The cluster time in the loaded state is checked, too, because the clocks of node
-     * and cluster may differ.
+     * Loads the newest base (a snapshot or the empty state) before the requested state. The time of a base may come from the node's clock, which
+     * can differ from the cluster's clock. So this method also checks the cluster time in the loaded state.
      */
     private Optional<LogReplay> begin(
             final ArchiveSpan span,

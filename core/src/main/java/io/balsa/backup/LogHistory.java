@@ -13,16 +13,16 @@ import java.util.function.LongConsumer;
  * Replays all commands in the data directory of a node on a state machine, so that a tool can observe their effects. The node may
  * be running. The directory is not changed.
  *
- * <p>Threading: blocks for the disk.
+ * <p>Threading: does blocking disk I/O.
  */
 public final class LogHistory {
     private LogHistory() {}
 
     /**
-     * Applies the log from its first entry. If the log is compacted, starts from the oldest snapshot that it continues from. The last
+     * Applies the log from its first entry. If the log is compacted, starts from the oldest snapshot after which no entry is missing. The last
      * entries may not be committed yet.
      *
-     * @param stateMachine an empty state machine, which is closed here
+     * @param stateMachine an empty state machine; this method closes it
      * @param progress receives the number of bytes after each read
      * @return the index after which entries were applied: the index of the snapshot, or 0
      * @throws StorageException if the directory cannot be read

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies log entries to a state machine without a running node. The resulting state is the same as on the nodes.
  *
- * <p>Threading: one owner, which closes it together with the state machine. Errors: an {@link io.balsa.statemachine.ApplyException} if an
- * entry cannot be applied.
+ * <p>Threading: one owner, which must close this object. That also closes the state machine. Errors: an
+ * {@link io.balsa.statemachine.ApplyException} if an entry cannot be applied.
  */
 final class LogReplay implements EntryConsumer, AutoCloseable {
     private final NextEntry entry = new NextEntry();
@@ -45,7 +45,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
                 (int) NodeSetting.MAX_RESPONSE_BYTES.defaultValue());
     }
 
-    /** Begins with the state in a snapshot. If that fails, closes the state machine. */
+    /** Creates a replay that begins with the state in a snapshot. If the snapshot cannot be loaded, closes the state machine. */
     static LogReplay of(final Disk disk, final Path snapshot, final StateMachine stateMachine) {
         final LogReplay replay = new LogReplay(stateMachine);
         try (SnapshotReader reader = SnapshotReader.open(disk, snapshot)) {
@@ -57,7 +57,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
         }
     }
 
-    /** Loads a snapshot. The next entry must be the one after it. */
+    /** Loads a snapshot. The next entry must directly follow the snapshot. */
     void restore(final SnapshotReader snapshot) {
         apply.restore(snapshot);
     }
@@ -103,7 +103,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
     }
 
     /**
-     * Returns a view of the state, which a {@link io.balsa.apply.SnapshotAgent} can write, or null if the state machine does not support
+     * Returns a view of the state, which a {@link io.balsa.apply.SnapshotAgent} can write. Returns null if the state machine does not support
      * snapshots.
      */
     @Nullable

@@ -14,9 +14,9 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Creates a backup from the data directories of nodes, without a running cluster. Use it to get the newest state after the loss of a
- * majority, or an earlier state after a mistake. This class combines the snapshots and logs of all directories, and applies the result to
- * the state machine. The directories are not changed.
+ * Creates a backup from the data directories of nodes, without a running cluster. Use it to get the newest state after a majority of the nodes
+ * is lost. You can also use it to get an earlier state after a mistake. This class combines the snapshots and logs of all directories, and
+ * applies the result to the state machine. The directories are not changed.
  *
  * <p>{@link NodeRestore} then creates the nodes of a new cluster from the backup.
  *
@@ -56,7 +56,8 @@ public final class OfflineBackup {
      *
      * @param directories data directories of one or more nodes of a cluster; the more, the better
      * @param progress receives the number of bytes after each read
-     * @throws IllegalArgumentException if the directories belong to different clusters, or to a cluster that was started twice
+     * @throws IllegalArgumentException if the directories belong to different clusters, or contain different logs because their cluster was
+     *     started twice
      */
     public static OfflineBackup of(final Disk disk, final List<Path> directories, final LongConsumer progress) {
         if (directories.isEmpty()) {
@@ -70,7 +71,7 @@ public final class OfflineBackup {
                         .toList()));
     }
 
-    /** Returns the nodes, best first. */
+    /** Returns the nodes. The node with the most up-to-date log comes first. */
     public List<RemainingNode> nodes() {
         return nodes;
     }
@@ -81,7 +82,7 @@ public final class OfflineBackup {
     }
 
     /**
-     * Returns the term of the entry at {@link #lastIndex}. If a witness has a later term, entries are missing that may have been
+     * Returns the term of the entry at {@link #lastIndex}. If a witness has a later term, some entries are missing. They may have been
      * acknowledged.
      */
     public long lastTerm() {
@@ -89,8 +90,8 @@ public final class OfflineBackup {
     }
 
     /**
-     * Returns the highest log index that any member is known to have reached. If this is more than {@link #lastIndex}, entries are missing
-     * that may have been acknowledged. Members whose directories are lost may have had even more entries.
+     * Returns the highest log index that any member is known to have reached. If this is more than {@link #lastIndex}, some entries are missing.
+     * They may have been acknowledged. Members whose directories are lost may have had even more entries.
      */
     public long highestIndex() {
         return nodes.stream().mapToLong(RemainingNode::highestIndex).reduce(lastIndex(), Math::max);
@@ -106,7 +107,7 @@ public final class OfflineBackup {
     }
 
     /**
-     * Creates the backup: {@link #replay}, then {@link ReplayedState#write}.
+     * Creates the backup. This method calls {@link #replay} and then {@link ReplayedState#write}.
      *
      * @param to path of the backup, which must not exist yet
      */
@@ -124,10 +125,10 @@ public final class OfflineBackup {
     /**
      * Restores a state in memory.
      *
-     * @param stateMachines creates empty state machines, which are closed here or with the result
+     * @param stateMachines creates empty state machines. The result closes the one that it uses, and this method closes the others
      * @param lastIndex last entry to apply; {@link Long#MAX_VALUE} for all
-     * @param lastMs time limit: entries that the leader received later are not applied; in milliseconds since 1970; {@link Long#MAX_VALUE}
-     *     for all
+     * @param lastMs time limit in milliseconds since 1970, or {@link Long#MAX_VALUE} for no limit. Entries that the leader received later are
+     *     not applied
      * @throws IllegalArgumentException if the nodes no longer have the state at this index or time
      */
     public ReplayedState replay(
@@ -142,7 +143,7 @@ public final class OfflineBackup {
         }
     }
 
-    /** Loads the newest snapshot that is not too new, or begins with an empty state. */
+    /** Loads the newest snapshot that is not after the requested index and time. If there is none, begins with an empty state. */
     private LogReplay begin(
             final Supplier<? extends StateMachine> stateMachines, final long lastIndex, final long lastMs) {
         for (final SnapshotFile snapshot : log.snapshots()) {

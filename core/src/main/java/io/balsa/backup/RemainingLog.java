@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
 import org.agrona.collections.MutableLong;
 
 /**
- * The most complete log that can be built from the snapshots and entries of several nodes. Entries of one node can replace a damaged part
- * in the log of another.
+ * The most complete log that can be built from the snapshots and entries of several nodes. Entries of one node can replace a damaged part in the
+ * log of another node.
  *
  * <p>The log must agree with the newest snapshot, because that state was committed. If several logs agree with it, Raft's election rule
  * decides: the higher term of the last entry wins, then the higher index. So if a majority of the voters is undamaged, the chosen log has
@@ -31,7 +31,10 @@ final class RemainingLog {
     private final List<SnapshotFile> snapshots;
     private final List<EntryRun> runs;
     private final NewestSnapshot newest;
-    /** The runs of the log, in order. Each run is used until the next run starts. */
+    /**
+     * The runs that form the log, in order. A run is a sequence of entries without a gap. Each run is used up to the index at which the next run
+     * starts.
+     */
     private final List<EntryRun> chain = new ArrayList<>();
 
     /**
@@ -84,7 +87,7 @@ final class RemainingLog {
         return snapshots;
     }
 
-    /** Passes the entries after an index to the consumer, until it is done. */
+    /** Passes the entries after an index to the consumer, until {@code isDone} returns true. */
     void forEachAfter(final long index, final BooleanSupplier isDone, final EntryConsumer consumer) {
         for (int i = 0; i < chain.size() && !isDone.getAsBoolean(); i++) {
             final long until = i + 1 < chain.size() ? chain.get(i + 1).firstIndex() - 1 : lastIndex();
@@ -99,8 +102,8 @@ final class RemainingLog {
     }
 
     /**
-     * Calls the consumer for each entry that can be read but not applied, because earlier entries are missing. Skips entries that were
-     * certainly never committed. These have an older term than the last entry, or contradict the newest snapshot.
+     * Calls the consumer for each entry that can be read but not applied, because earlier entries are missing. Skips entries that were certainly
+     * never committed. Those entries have an older term than the last entry of this log, or contradict the newest snapshot.
      */
     void forEachUnreachable(final EntryConsumer consumer) {
         final MutableLong passed = new MutableLong(newest.index());

@@ -19,22 +19,22 @@ import java.util.Objects;
 import java.util.function.LongConsumer;
 
 /**
- * The usable content of a node's data directory: snapshots, and the log up to the first damage after them. {@link OfflineBackup} joins the
- * best parts of all nodes.
+ * The usable content of a node's data directory: its snapshots, and the log entries after them up to the first damaged entry.
+ * {@link OfflineBackup} joins the best parts of all nodes.
  *
  * <p>Nodes are sorted by Raft's election rule: the higher term of the last entry wins, then the higher index. So if a majority of the
  * members has survived, the first node has all acknowledged entries. If that node is a witness, it has only the indexes and terms of these
  * entries.
  *
  * @param directory the data directory
- * @param identity the node that owns it
+ * @param identity the node that owns the directory
  * @param origin number that identifies the log, 0 if not known
- * @param snapshots the undamaged ones, newest first
+ * @param snapshots the undamaged snapshots, newest first
  * @param firstIndex index of the first entry in the log; if there are no usable entries, the index that the next entry would have
  * @param lastIndex index of the last entry that snapshots and log contain, 0 if there is none
  * @param lastTerm term of that entry
  * @param highestIndex highest index that this node or another member has had, as far as the directory shows
- * @param isWitness whether the node is a witness. Its snapshots and entries contain no data, and only show what is missing
+ * @param isWitness whether the node is a witness. Its snapshots and entries contain no data; they only show which entries the other nodes lack
  */
 public record RemainingNode(
         Path directory,
@@ -64,7 +64,8 @@ public record RemainingNode(
      */
     static RemainingNode read(final Disk disk, final Path directory, final LongConsumer progress) {
         final StorageIdentity identity = DirectoryInspector.identityOf(disk, directory);
-        // The log is read first: a running node publishes a snapshot before it removes the entries that it contains.
+        // Read the log before the snapshots. A running node publishes a snapshot before it removes the entries that the
+        // snapshot covers. So in this order, no entry is missed.
         final DirectoryInspection found = DirectoryInspector.inspect(
                 disk, directory, () -> newest(snapshots(disk, directory, identity, progress)), progress);
         final List<SnapshotFile> snapshots = snapshots(disk, directory, identity, progress);
@@ -72,7 +73,8 @@ public record RemainingNode(
         final boolean isDamaged = found.log().firstDamaged() != null;
         final LogInspection log = isDamaged ? DirectoryInspector.inspectBehind(disk, directory, newest) : found.log();
         final boolean isConnected = newest.reaches(log.baseIndex());
-        // A received snapshot replaces a log with other entries, but the node may have stopped before that.
+        // A node discards its log if the log conflicts with a received snapshot. But the node may have stopped before
+        // it could discard the log.
         final boolean isContinued =
                 isConnected && DirectoryInspector.termAt(disk, log, newest.index()) == newest.term();
         final LastEntry last = isContinued ? LastEntry.of(log) : new LastEntry(newest.index(), newest.term());
@@ -91,7 +93,10 @@ public record RemainingNode(
                 found.isOfWitness());
     }
 
-    /** Returns the nodes, best first. Throws an exception if their logs do not belong together. */
+    /**
+     * Sorts the nodes so that the most up-to-date log comes first. Throws an exception if the nodes differ in their cluster id or the origin of
+     * their log.
+     */
     static List<RemainingNode> sorted(final List<RemainingNode> nodes) {
         final RemainingNode first = nodes.get(0);
         for (final RemainingNode node : nodes) {
@@ -133,7 +138,7 @@ public record RemainingNode(
         return newest(snapshots);
     }
 
-    /** Returns the last entry of the newest snapshot, which is the first one in the list. */
+    /** Returns the last entry of the newest snapshot. The newest snapshot must be the first in the list. */
     static NewestSnapshot newest(final List<SnapshotFile> snapshots) {
         return snapshots.isEmpty()
                 ? NewestSnapshot.NONE

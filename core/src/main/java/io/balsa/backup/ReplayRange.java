@@ -7,7 +7,10 @@ import io.balsa.codec.sbe.entry.TimeEntryDecoder;
 import io.balsa.log.EntryConsumer;
 import org.agrona.DirectBuffer;
 
-/** Applies the entries of a log up to an index and a time. Ignores each entry that is not the next one. Threading: one owner. */
+/**
+ * Applies the entries of a log up to an index and a time. Ignores each entry that does not directly follow the last applied entry. Threading:
+ * one owner.
+ */
 final class ReplayRange implements EntryConsumer {
     private final LogReplay replay;
     private final long lastIndex;
@@ -54,7 +57,7 @@ final class ReplayRange implements EntryConsumer {
         isEnded = true;
     }
 
-    /** Returns whether no entry is missing. */
+    /** Returns whether all entries of the range have been applied. */
     boolean isWhole() {
         return isEnded || replay.appliedIndex() >= lastIndex;
     }

@@ -22,7 +22,7 @@ import java.util.function.LongConsumer;
 /**
  * A state in memory that {@link OfflineBackup} or {@link ArchiveBackup} has replayed. The caller can examine it before it becomes a backup.
  *
- * <p>Threading: one owner, which closes it together with the state machine.
+ * <p>Threading: one owner, which must close this object. That also closes the state machine.
  */
 public final class ReplayedState implements AutoCloseable {
     private static final String UNFINISHED = ".replay";
@@ -45,14 +45,14 @@ public final class ReplayedState implements AutoCloseable {
         return replay.appliedIndex();
     }
 
-    /** Returns the time of that entry in milliseconds since 1970, 0 if the state machine has not used the clock. */
+    /** Returns the time of the last entry, in milliseconds since 1970. Returns 0 if the state machine has not used the clock. */
     public long timeMs() {
         return replay.timeMs();
     }
 
     /**
-     * Returns the index of the entry with this time, 0 if it was not replayed. The leader received any later commands in this state within
-     * one {@link io.balsa.statemachine.TimedStateMachine#timeStepMs}.
+     * Returns the index of the entry that set the clock to {@code timeMs()}, or 0 if that entry was not replayed. The state may contain commands
+     * after that entry. The leader received them at most {@link io.balsa.statemachine.TimedStateMachine#timeStepMs} after that time.
      */
     public long timeIndex() {
         return replay.timeIndex();

@@ -1,5 +1,6 @@
 /**
- * Creates backups without a running cluster. It loads a snapshot into a state machine, applies the log entries after it, and writes the state.
+ * Creates backups without a running cluster. This package loads a snapshot into a state machine, applies the log entries after it, and writes
+ * the state.
  *
  * <ul>
  *   <li>{@link io.balsa.backup.OfflineBackup} reads the data directories that remain after a disaster, and chooses the best log among them.
