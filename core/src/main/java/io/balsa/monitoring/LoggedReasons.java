@@ -4,8 +4,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Remembers the newest reasons that were logged, so that the owner logs each of them only once. For example, a rejected client tries again
- * forever.
+ * Remembers the newest reasons that were logged, so that the owner logs each of them only once. Otherwise, a rejected client that retries
+ * forever would fill the log.
  *
  * <p>Threading: any thread.
  */
@@ -14,7 +14,7 @@ public final class LoggedReasons {
 
     private final Set<String> reasons = new LinkedHashSet<>();
 
-    /** Adds a reason. Returns whether it must be logged, because it is not among the newest ones. */
+    /** Adds a reason. Returns true if the reason was not remembered yet, and so must be logged. */
     public synchronized boolean add(final String reason) {
         final boolean isNew = reasons.add(reason);
         if (reasons.size() > MOST_REASONS) {

@@ -3,7 +3,7 @@ package io.balsa.monitoring;
 import java.util.function.DoubleSupplier;
 
 /**
- * A value of a node that exporters read, with its name and a help text for operators.
+ * A measured value of a node, with its name and a help text for operators. Exporters read these values.
  *
  * <p>Threading: any thread may read the value. Each read returns the current value.
  */

@@ -23,7 +23,7 @@ import org.agrona.CloseHelper;
  * <p>The server limits the number of connections, and the length and duration of each request. If there are too many connections, a new one
  * replaces the oldest. So clients that send or read nothing cannot block the others, such as health checks.
  *
- * <p>Threading: the server has one thread of its own. Any thread may close it.
+ * <p>Threading: the server has one thread of its own. Any thread may close the server.
  */
 public final class MonitoringPort implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(MonitoringPort.class.getName());
@@ -130,8 +130,8 @@ public final class MonitoringPort implements AutoCloseable {
                 open(channel);
             }
         } catch (final IOException | OutOfMemoryError e) {
-            // The process has probably run out of file descriptors. The listener stays ready, so an immediate retry
-            // would only use CPU time.
+            // The process has probably run out of file descriptors. Stop accepting connections for a while. Otherwise
+            // the selector would report the listener again at once, and waste CPU time.
             CloseHelper.quietClose(channel);
             listenerKey.interestOps(0);
         }
@@ -153,7 +153,7 @@ public final class MonitoringPort implements AutoCloseable {
         try {
             return connection.proceed(this::page);
         } catch (final IOException | OutOfMemoryError e) {
-            // The client has closed the connection, or there is no memory for the page. Other pages are shorter.
+            // The client has closed the connection, or there is no memory for this page. Shorter pages may still work.
             return false;
         }
     }

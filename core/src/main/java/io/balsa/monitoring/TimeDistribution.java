@@ -67,7 +67,8 @@ public final class TimeDistribution {
     }
 
     /**
-     * Returns the upper limit of a bucket in seconds, inclusive, as Prometheus writes it: {@code 0.005}, or {@code +Inf} for the last one.
+     * Returns the inclusive upper limit of a bucket in seconds, in the format of Prometheus, such as {@code 0.005}. The limit of the last bucket
+     * is {@code +Inf}.
      */
     public static String limitSeconds(final int bucket) {
         return bucket < LIMITS_NS.length
@@ -106,7 +107,7 @@ public final class TimeDistribution {
      * Estimates a percentile. Assumes that the samples in each bucket are evenly distributed.
      *
      * @param part the percentile as a fraction, 0 to 1, for example 0.99
-     * @return nanoseconds; 0 if there are no samples, and the highest limit if the result is above it
+     * @return the percentile in nanoseconds, or 0 if there are no samples. A percentile above the highest limit is returned as that limit
      */
     public long quantileNs(final double part) {
         final double rank = part * count();

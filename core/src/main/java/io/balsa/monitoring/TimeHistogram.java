@@ -23,12 +23,12 @@ public final class TimeHistogram {
     /**
      * Records the same duration several times.
      *
-     * @param timeNs time of each, in nanoseconds
-     * @param count their number, at least 1
+     * @param timeNs the duration in nanoseconds
+     * @param count how often it is recorded, at least 1
      */
     public void record(final long timeNs, final long count) {
         final int bucket = TimeDistribution.bucketOf(timeNs);
-        // There is only one writer, so no atomic addition is needed, only a store that readers can see.
+        // There is only one writer, so no atomic addition is needed. The release store lets readers see the value.
         counts.setRelease(bucket, counts.getPlain(bucket) + count);
         sumNs.setRelease(sumNs.getPlain() + timeNs * count);
     }

@@ -11,8 +11,8 @@
  * {@code io.balsa.node} lists all {@linkplain io.balsa.monitoring.Metric metrics} of a node, with their names and help texts. Each exporter
  * reads this list.
  *
- * <p>The names follow the conventions of Prometheus: they begin with {@code balsa_}, end with a base unit such as {@code _seconds} or
- * {@code _bytes}, and totals end with {@code _total}.
+ * <p>The names follow the conventions of Prometheus. They begin with {@code balsa_}, and end with a base unit such as {@code _seconds} or
+ * {@code _bytes}. The names of counters end with {@code _total}.
  */
 @NullMarked
 package io.balsa.monitoring;

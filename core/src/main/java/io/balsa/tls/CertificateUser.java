@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Reads the user name from the certificate of a client. It is the common name (CN) of the subject.
+ * Reads the user name from the certificate of a client. The user name is the common name (CN) of the subject.
  *
  * <p>The certificate of a node names no user. A node also forwards requests of other clients, and those clients must not get the node's
  * permissions.
@@ -17,7 +17,10 @@ public final class CertificateUser {
 
     /** Maximum length of a common name in characters, see RFC 5280. */
     private static final int MAX_LENGTH = 64;
-    /** One attribute of a name in the form of RFC 2253. The JDK's parser is in a module that a small runtime may lack. */
+    /**
+     * Matches one attribute of a name in the format of RFC 2253. The JDK's own parser is not used, because a small Java runtime may lack its
+     * module.
+     */
     private static final Pattern ATTRIBUTE = Pattern.compile("([^=,+]++)=((?:\\\\.|[^\\\\,+])*+)", Pattern.DOTALL);
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
@@ -34,7 +37,7 @@ public final class CertificateUser {
 
     /** Returns the last common name in the certificate, which is the most specific one. A name that is not plain text does not count as a user. */
     static String commonName(final X500Principal subject) {
-        // This form lists the attributes in reverse order.
+        // RFC 2253 lists the attributes in reverse order, so the first match is the last common name.
         final String escaped = ATTRIBUTE
                 .matcher(subject.getName(X500Principal.RFC2253))
                 .results()

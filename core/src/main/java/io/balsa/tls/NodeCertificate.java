@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that the other side of a connection is the node that it claims to be.
  *
- * <p>The certificate of a node has a subject alternative name of type URI with the ids of its cluster and of the node: {@code
- * urn:balsa:CLUSTER:NODE}, such as {@code urn:balsa:7:1}. Host names and addresses in the certificate are ignored, so a node can move to
+ * <p>The certificate of a node has a subject alternative name of type URI. This name contains the ids of the cluster and of the node:
+ * {@code urn:balsa:CLUSTER:NODE}, such as {@code urn:balsa:7:1}. Host names and addresses in the certificate are ignored, so a node can move to
  * another machine.
  */
 public final class NodeCertificate {
@@ -27,14 +27,17 @@ public final class NodeCertificate {
     }
 
     /**
-     * Returns why the other side of a connection is not this node, or null if its certificate names the node. A connection without TLS has
-     * no certificate; null is returned for it, too.
+     * Returns why the other side of a connection is not the given node. Returns null if its certificate names that node. Also returns null for a
+     * connection without TLS, which has no certificate.
      */
     public static @Nullable String mismatch(final @Nullable Channel channel, final long clusterId, final int nodeId) {
         return mismatch(channel instanceof TlsSocket socket ? socket.peerCertificate() : null, clusterId, nodeId);
     }
 
-    /** Returns why a certificate does not belong to this node. Returns null if it names the node, or if there is no certificate. */
+    /**
+     * Returns why a certificate does not belong to the given node. Returns null if the certificate names that node, or if there is no
+     * certificate.
+     */
     static @Nullable String mismatch(
             final @Nullable X509Certificate certificate, final long clusterId, final int nodeId) {
         if (certificate == null) {

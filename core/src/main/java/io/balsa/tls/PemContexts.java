@@ -10,9 +10,9 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides an SSL context from PEM files, and a new one after the files have changed. The files are checked when a connection starts, at
- * most once per second. If the new files are not usable, for example because only one of them was replaced so far, the previous context
- * stays in use.
+ * Provides an SSL context from PEM files. After the files have changed, it provides a new context. The files are checked when a connection
+ * starts, at most once per second. If the new files are not usable, the previous context stays in use. This happens, for example, while only one
+ * of the files has been replaced.
  *
  * <p>Threading: any thread.
  */
@@ -65,7 +65,10 @@ final class PemContexts implements Supplier<SSLContext> {
         }
     }
 
-    /** New authorities are used even if a new certificate is rejected, because they may withdraw the trust in a stolen key. */
+    /**
+     * Switches to the new files. The new list of authorities is used even if the new certificate is rejected. The operator may have removed an
+     * authority because its key was stolen.
+     */
     private void renew(final PemFiles.Content current) {
         try {
             use(checked(current), current, "tls.certificate=" + files.certificate());
@@ -73,7 +76,7 @@ final class PemContexts implements Supplier<SSLContext> {
         } catch (final IllegalArgumentException e) {
             final PemFiles.Content mixed =
                     new PemFiles.Content(content.certificate(), content.key(), current.authorities());
-            // A file that is both certificate and authority is rejected as a whole.
+            // If one file contains both the certificate and the authorities, use neither of them.
             if (!isSame(mixed, content) && !files.authorities().equals(files.certificate())) {
                 use(files.context(mixed), mixed, "tls.authorities=" + files.authorities());
             }
@@ -87,7 +90,7 @@ final class PemContexts implements Supplier<SSLContext> {
         LOGGER.log(Level.INFO, "certificates renewed: " + changed);
     }
 
-    /** @throws IllegalArgumentException if the new certificate does not work, and the previous one does */
+    /** @throws IllegalArgumentException if the new certificate does not work, although the previous certificate works */
     private SSLContext checked(final PemFiles.Content current) {
         final SSLContext renewed = files.context(current);
         final String flaw = Arrays.equals(current.certificate(), content.certificate()) ? null : flaws.apply(renewed);

@@ -24,13 +24,13 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * The PEM files of a node or client.
  *
- * @param certificate its own certificate, followed by intermediate ones
+ * @param certificate the certificate of the node or client, followed by intermediate certificates
  * @param key the private key of this certificate
  * @param authorities certificates of the accepted authorities
  */
 record PemFiles(Path certificate, Path key, Path authorities) {
     private static final int MOST_BYTES = 1 << 20;
-    /** Protects the key inside a key store that exists only in memory. */
+    /** The password of the key stores. It can be empty, because they exist only in memory. */
     private static final char[] NO_PASSWORD = {};
 
     /** The bytes of the files. */
@@ -97,7 +97,7 @@ record PemFiles(Path certificate, Path key, Path authorities) {
                 read.add(factory.generateCertificate(new ByteArrayInputStream(part)));
             }
             if (read.isEmpty()) {
-                // Perhaps another form that Java can read, such as DER.
+                // The file may have another format that Java can read, such as DER.
                 read.addAll(factory.generateCertificates(new ByteArrayInputStream(bytes)));
             }
             if (!read.isEmpty()) {

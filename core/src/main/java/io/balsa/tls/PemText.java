@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /**
  * Finds the parts of PEM files (RFC 7468).
  *
- * <p>Ignores everything around and between them: other parts, explanations, indentation, and what editors add, such as a byte order mark.
+ * <p>Ignores all other content, such as parts with another label, explanations, indentation, or a byte order mark.
  *
  * <p>Threading: stateless.
  */
@@ -17,12 +17,12 @@ final class PemText {
     private PemText() {}
 
     /**
-     * Returns the decoded parts that have a label, such as {@code CERTIFICATE}.
+     * Returns the decoded parts that have the given label, such as {@code CERTIFICATE}.
      *
      * @throws IllegalArgumentException if a part is not valid Base64
      */
     static List<byte[]> parts(final byte[] file, final String label) {
-        // Without its zero bytes, a UTF-16 file contains the same letters as other files.
+        // Remove zero bytes, so that a file in UTF-16 can be read like a file in ASCII.
         final String text = new String(file, ISO_8859_1).replace("\0", "");
         return Pattern.compile("-----BEGIN " + label + "-----([^-]*)-----END " + label + "-----")
                 .matcher(text)

@@ -13,9 +13,9 @@ interface TlsChannel {
     /** Translates the owner's interest set into the interest set of the inner channel. */
     int innerInterest(int interest);
 
-    /** The inner channel is ready. Returns which of the owner's requested operations are now possible. */
+    /** Called when the inner channel is ready. Returns which of the owner's requested operations are now possible. */
     int onReady(int innerReady, int interest);
 
-    /** Returns whether bytes can be read without the inner channel. */
+    /** Returns whether bytes are already buffered, so that they can be read even if the inner channel is not ready. */
     boolean hasUnread();
 }

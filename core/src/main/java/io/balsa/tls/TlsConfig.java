@@ -28,19 +28,19 @@ public final class TlsConfig {
     /** The keys in a properties file. */
     public static final List<String> KEYS = List.of("tls.mode", "tls.certificate", "tls.key", "tls.authorities");
 
-    /** A system property has this prefix before the key. */
+    /** Prefix that turns a key into the name of a system property. */
     public static final String SYSTEM_PREFIX = "balsa.";
 
     private static final Logger LOGGER = System.getLogger("io.balsa.tls");
 
-    /** The last result of {@link #ofSystemProperties}, so that the clients of a process share their context. */
+    /** The last result of {@link #ofSystemProperties}. It is kept so that the clients of a process share one SSL context. */
     private static TlsConfig ofSystem = OFF;
 
     private static Properties systemProperties = new Properties();
 
     private final TlsMode mode;
     private final @Nullable PemFiles files;
-    /** Null until the first use, if the certificates come from files. */
+    /** Provides the SSL contexts. If the certificates come from files, this field is null until the first use. */
     private @Nullable Supplier<SSLContext> contexts;
 
     private boolean isTried;
@@ -58,7 +58,7 @@ public final class TlsConfig {
      * Creates settings with PEM files. The files are read by {@link #over}, and again when they change. New connections then use the new
      * content.
      *
-     * @param certificate the certificate of this node or client, followed by intermediate ones
+     * @param certificate the certificate of this node or client, followed by intermediate certificates
      * @param key the private key of this certificate, in PKCS #8 form without a password
      * @param authorities the certificates of the trusted authorities
      */
@@ -68,7 +68,7 @@ public final class TlsConfig {
     }
 
     /**
-     * Creates settings with an SSL context of the application. It must have a key and must trust the authorities of the other nodes and
+     * Creates settings with an SSL context of the application. The context must have a key and must trust the authorities of the other nodes and
      * clients. To renew certificates, update the key and trust managers of this context.
      */
     public static TlsConfig ofContext(final TlsMode mode, final SSLContext context) {
@@ -78,7 +78,7 @@ public final class TlsConfig {
 
     /**
      * Returns SSL contexts from PEM files, for a server with a protocol of its own. The supplier returns a new context after the files have
-     * changed, unless they are not usable or do not match each other. Any thread may call it.
+     * changed. It keeps the previous context if the new files are not usable or do not match each other. Any thread may call the supplier.
      *
      * @throws IllegalArgumentException if a file cannot be read or has the wrong content; the message names it
      */
@@ -172,8 +172,8 @@ public final class TlsConfig {
     }
 
     /**
-     * Logs a warning if the certificate does not name this node. Then other nodes and all clients reject it. Renewed files are checked, too:
-     * a certificate that does not work for this node never replaces one that works.
+     * Logs a warning if the certificate does not name this node. Other nodes and all clients would reject such a certificate. From now on,
+     * renewed files are checked, too. If a new certificate does not work for this node, it does not replace a working certificate.
      */
     public void checkNode(final long clusterId, final int nodeId) {
         final String mismatch = mismatch(clusterId, nodeId);
@@ -195,8 +195,8 @@ public final class TlsConfig {
     }
 
     /**
-     * Returns why the certificate of this side does not belong to the given node. Returns null if it matches, if it is not known, or if TLS
-     * is off.
+     * Returns why the certificate of this side does not belong to the given node. Returns null if the certificate matches, if it is not known,
+     * or if TLS is off.
      *
      * @throws IllegalArgumentException if a certificate or key cannot be used
      */

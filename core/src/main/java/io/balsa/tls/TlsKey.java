@@ -19,7 +19,7 @@ final class TlsKey extends AbstractSelectionKey {
     private int ready;
     private boolean isQueued;
 
-    /** Creates a key for a channel, which is also {@code source}. */
+    /** Creates a key for a channel. {@code channel} and {@code source} are the same object. */
     TlsKey(
             final TlsSelector selector,
             final SelectableChannel channel,
@@ -57,12 +57,12 @@ final class TlsKey extends AbstractSelectionKey {
         return ready != 0;
     }
 
-    /** The inner channel is ready. Returns whether the owner must be notified. */
+    /** Called when the inner channel is ready. Returns whether the owner must be notified. */
     boolean takeReady() {
         return isValid() && innerKey.isValid() && takeReady(innerKey.readyOps());
     }
 
-    /** The channel can continue its handshake. Returns whether the owner must be notified. */
+    /** Called when the channel can continue its handshake. Returns whether the owner must be notified. */
     boolean takeResumed() {
         return isValid() && takeReady(OP_READ);
     }
@@ -72,7 +72,7 @@ final class TlsKey extends AbstractSelectionKey {
         return ready != 0;
     }
 
-    /** The channel can continue its handshake. Any thread may call this. */
+    /** Tells the selector that the channel can continue its handshake. Any thread may call this method. */
     void resume() {
         selector.resume(this);
     }

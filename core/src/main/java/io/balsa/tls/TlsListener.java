@@ -32,7 +32,7 @@ final class TlsListener extends ServerSocketChannel implements TlsChannel {
 
     @Override
     public void onRegistered(final TlsKey key) {
-        // Only the inner channel changes the state of a listener.
+        // The key is not needed: a listener is ready exactly when its inner channel is ready.
     }
 
     @Override

@@ -5,8 +5,8 @@ public enum TlsMode {
     /** Only plain connections. */
     OFF,
     /**
-     * Accepts both kinds. Opens connections with TLS, or plain ones if the other side does not use TLS. With this mode, a running cluster
-     * can switch from plain connections to TLS, or back. It does not protect from attackers.
+     * Accepts both plain and TLS connections. Opens connections with TLS, but falls back to a plain connection if the other side does not use
+     * TLS. With this mode, a running cluster can switch from plain connections to TLS, or back. This mode does not protect from attackers.
      */
     OPTIONAL,
     /** Only connections with TLS. */

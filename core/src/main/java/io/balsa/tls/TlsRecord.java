@@ -17,7 +17,7 @@ public final class TlsRecord {
 
     private static final int HEADER_LENGTH = 5;
     private static final int LENGTH_OFFSET = 3;
-    /** Type of a handshake, and the first byte of the version. */
+    /** The first two bytes of a handshake record: its type, and the first byte of the version. */
     private static final short HANDSHAKE = 22 << 8 | 3;
 
     /** The fatal alert "unexpected message" (RFC 8446, section 6), with which a node answers a plain connection. */
@@ -33,8 +33,8 @@ public final class TlsRecord {
     }
 
     /**
-     * Returns whether the first bytes from a node say that it requires TLS. A plain answer cannot start with these bytes: they would mean a
-     * length of 193 KiB, and the first message is always shorter.
+     * Returns whether the first bytes from a node say that it requires TLS. A plain answer starts with the length of its first message. Read as
+     * a length, these bytes give 193 KiB, and the first plain message is always shorter than that.
      *
      * @param first the first four bytes as a big-endian number
      */
@@ -52,7 +52,10 @@ public final class TlsRecord {
         return first == HANDSHAKE;
     }
 
-    /** Returns whether an accepted connection has sent the first message of a TLS handshake. Its reader gets no byte until the handshake ends. */
+    /**
+     * Returns whether an accepted connection has sent the first message of a TLS handshake. The caller cannot see this by reading, because a
+     * read returns no bytes until the handshake ends.
+     */
     public static boolean hasBegunHandshake(final Channel accepted) {
         return accepted instanceof TlsSocket socket && socket.hasBegunHandshake();
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A selector for {@link TlsSocket} and {@link TlsListener}. It waits in the selector of the inner channels. It also reports sockets that hold
- * decrypted bytes, because the inner selector knows nothing about these.
+ * decrypted bytes, because the inner selector does not know about these bytes.
  *
  * <p>Only the {@code select} methods that take an action report ready keys.
  *
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class TlsSelector extends AbstractSelector {
     private static final Consumer<SelectionKey> NO_ACTION = key -> {};
     /**
-     * Maximum number of handshakes continued per selection; the others wait for the next selections. When a node becomes leader, all
-     * clients connect at once, and the node must still send heartbeats.
+     * Maximum number of handshakes that one call of {@code select} continues. The other handshakes wait for later calls. When a node becomes
+     * leader, all clients connect at once, and the node must still send heartbeats.
      */
     private static final int MOST_RESUMED = 16;
 

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A connection that uses TLS, or is plain if {@link TlsMode#OPTIONAL} permits it.
  *
- * <p>The handshake is a part of connecting: {@link #finishConnect} returns true when it is complete. On the side that accepts, {@link #read}
- * returns 0 until then. So the owner's time limits for a new connection also apply to the handshake.
+ * <p>The handshake is a part of connecting: {@link #finishConnect} returns true when it is complete. On the accepting side, {@link #read}
+ * returns 0 until the handshake is complete. So the owner's time limits for a new connection also apply to the handshake.
  *
- * <p>Threading: one thread. It never blocks.
+ * <p>Threading: one thread. No method blocks.
  */
 final class TlsSocket extends SocketChannel implements TlsChannel {
     /** Upper limit for the bytes that a plain client or node sends before it waits for an answer. */
@@ -64,8 +64,8 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
     }
 
     /**
-     * Returns whether the other side has sent a whole message of the handshake. Returns true as long as there is no engine to read the
-     * message.
+     * Returns whether the other side has sent a whole message of the handshake. If the connection uses TLS but has no {@code SSLEngine} yet, the
+     * message cannot be checked, and the result is true.
      */
     boolean hasBegunHandshake() {
         return isEncrypted && (stream == null || stream.hasMessage());
@@ -137,7 +137,8 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
             isPlain = true;
         } else {
             final IOException reason = rejected(new IOException("the other side does not use TLS; set its tls.mode"));
-            // A socket that is closed with unread bytes sends a reset, and the other side may then miss the answer.
+            // Read the pending bytes first. A socket that is closed with unread bytes sends a reset, and the other side
+            // may then miss the answer.
             inner.read(ByteBuffer.allocate(PLAIN_GREETING_BYTES));
             inner.write(TlsRecord.rejection());
             throw reason;
@@ -180,14 +181,15 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         isBusy = true;
         HandshakeThread.run(() -> {
             try {
-                // The owner may have given up. Then skip the step, so that other clients do not wait for it.
+                // Skip the step if the owner has closed the socket, so that other clients do not wait for it.
                 if (isOpen()) {
                     step.run();
                 }
             } catch (final SSLException | RuntimeException e) {
                 failure = new IOException("no TLS connection: " + e, e);
             }
-            // The order matters, because the owner may register the socket at this moment.
+            // Clear isBusy before reading the key, because the owner may register the socket at this moment. Then
+            // either the owner sees that the step is done, or this thread sees the key.
             isBusy = false;
             final TlsKey current = key;
             if (current != null) {

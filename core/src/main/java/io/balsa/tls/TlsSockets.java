@@ -34,7 +34,10 @@ final class TlsSockets extends SelectorProvider {
     private final TlsMode mode;
     private final Supplier<SSLContext> contexts;
     private final LoggedReasons rejections = new LoggedReasons();
-    /** Addresses at which the last attempt with TLS failed, in {@link TlsMode#OPTIONAL}. The next attempt is a plain one. */
+    /**
+     * Addresses at which the last attempt to connect with TLS failed. The next attempt uses a plain connection. Used only in
+     * {@link TlsMode#OPTIONAL}.
+     */
     private final Set<SocketAddress> plainNext = ConcurrentHashMap.newKeySet();
 
     TlsSockets(final SelectorProvider sockets, final TlsMode mode, final Supplier<SSLContext> contexts) {
@@ -75,7 +78,7 @@ final class TlsSockets extends SelectorProvider {
         return isOptional() && plainNext.remove(address);
     }
 
-    /** A server has not answered a TLS handshake. It may accept only plain connections. */
+    /** Called when a server has not answered a TLS handshake. Perhaps that server accepts only plain connections. */
     void onNoAnswer(final SocketAddress address) {
         if (isOptional()) {
             plainNext.add(address);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Encrypts the bytes of one socket. No method blocks.
  *
  * <p>The buffers are always ready for reading: their content is between position and limit. They are heap memory, which is freed with the
- * connection. Direct memory is not used: anyone can open many connections, and freeing their direct memory would cause long pauses.
+ * connection. Direct memory is not used, because any client can open many connections. Freeing their direct memory would cause long pauses.
  *
  * <p>Threading: one thread.
  */
@@ -40,7 +40,7 @@ final class TlsStream {
     private boolean hasEnded;
     private boolean hasReceived;
     private boolean hasMessage;
-    /** Whether the owner sends no more bytes. */
+    /** Whether the owner has shut down the output, and so sends no more bytes. */
     private boolean isShut;
 
     private boolean isEndSent;
@@ -49,7 +49,7 @@ final class TlsStream {
     /**
      * Creates a stream.
      *
-     * @param engine has begun the handshake
+     * @param engine an engine that has begun the handshake
      * @param first bytes that were already read from the socket
      */
     TlsStream(final SSLEngine engine, final SocketChannel socket, final ByteBuffer first) {
@@ -62,7 +62,10 @@ final class TlsStream {
                 .limit(0);
     }
 
-    /** Continues the handshake. Returns whether it is complete. If not, {@link #hasTasks} tells whether it waits for the other side. */
+    /**
+     * Continues the handshake. Returns whether it is complete. If it is not complete, it waits either for the other side or for slow steps; see
+     * {@link #hasTasks}.
+     */
     boolean shakeHands() throws IOException {
         try {
             return tryShakeHands();
@@ -113,8 +116,8 @@ final class TlsStream {
     }
 
     /**
-     * Returns whether a whole message of the handshake has arrived. Valid only on the accepting side: its engine then has a task or an answer.
-     * Some providers never have tasks.
+     * Returns whether a whole message of the handshake has arrived. The result is valid only on the accepting side. There, the engine has a task
+     * to run or an answer to send only after a whole message. Both are checked, because the engines of some providers never have tasks.
      */
     boolean hasMessage() {
         return hasMessage;
@@ -130,7 +133,7 @@ final class TlsStream {
         return out.hasRemaining();
     }
 
-    /** Returns whether decrypted bytes, or a complete record, can be read without the socket. */
+    /** Returns whether the buffers contain decrypted bytes or a complete record. These can be read even if the socket has no new bytes. */
     boolean hasUnread() {
         return decrypted.hasRemaining() || TlsRecord.isComplete(in);
     }
@@ -173,7 +176,10 @@ final class TlsStream {
         source.position(source.position() + count);
     }
 
-    /** Encrypts and writes as many bytes as the socket accepts. A few more may stay in the buffer. Returns their number. */
+    /**
+     * Encrypts and writes as many bytes as the socket accepts. Some further bytes may be encrypted and stay in the buffer. Returns the number of
+     * bytes that were taken from {@code sources}.
+     */
     long write(final ByteBuffer[] sources, final int offset, final int length) throws IOException {
         long written = 0;
         boolean hasRoom = flush();
@@ -182,8 +188,8 @@ final class TlsStream {
             if (count == NO_ROOM) {
                 hasRoom = flush();
                 if (engine.isOutboundDone()) {
-                    // There will never be room. The JDK can end the stream by itself, when the other side has ended its
-                    // own.
+                    // The engine will never encrypt again. The JDK may close the output by itself after the other side
+                    // has closed its output.
                     throw new ClosedChannelException();
                 }
             } else {
@@ -227,8 +233,9 @@ final class TlsStream {
     }
 
     /**
-     * Sends the end of the stream, or why the handshake failed, if the socket accepts it at once. Sends nothing if the owner just closes
-     * the connection during the handshake: the other side could not decrypt it, and would report an error.
+     * Sends a last record, if the socket accepts it at once. The record marks the end of the stream, or says why the handshake failed. Nothing
+     * is sent if the owner closes the connection during a handshake that has not failed. The other side could not decrypt the record yet, and
+     * would report an error.
      */
     void sendLast() {
         try {
@@ -254,7 +261,7 @@ final class TlsStream {
         return count;
     }
 
-    /** Decrypts one record. Returns false if there is no complete one. */
+    /** Decrypts one record. Returns false if there is no complete record. */
     private boolean decrypt() throws SSLException {
         if (!in.hasRemaining() || hasEnded) {
             return false;

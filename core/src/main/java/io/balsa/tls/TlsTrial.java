@@ -11,8 +11,8 @@ import javax.net.ssl.SSLException;
 /**
  * Runs a TLS handshake in memory, with the same SSL context on both sides.
  *
- * <p>The first handshake of a JVM takes up to a second, because it loads hundreds of classes. A real connection would time out during that
- * time. The trial also shows whether the certificate of this process has expired.
+ * <p>The first handshake of a JVM takes up to a second, because it loads hundreds of classes. A real connection would time out meanwhile, so
+ * this trial loads the classes in advance. The trial also shows whether the certificate of this process has expired.
  */
 final class TlsTrial {
     /** A handshake needs about twenty steps of each side. */

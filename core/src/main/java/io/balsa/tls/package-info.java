@@ -2,8 +2,8 @@
  * TLS 1.3 for the connections of members and clients.
  *
  * <p>Members and clients open sockets through a {@link java.nio.channels.spi.SelectorProvider}. With TLS, they get
- * {@link io.balsa.tls.TlsSockets} instead of the provider of the JDK. Its channels encrypt, and otherwise behave like the JDK's channels.
- * Without TLS, this package is not involved.
+ * {@link io.balsa.tls.TlsSockets} instead of the provider of the JDK. The channels of {@code TlsSockets} encrypt their data. In all other ways,
+ * they behave like the JDK's channels. Without TLS, this package is not involved.
  *
  * <pre>
  *   TcpTransport, ClientGateway, clients
