@@ -17,8 +17,9 @@ public interface CommittedCommand {
     long sessionId();
 
     /**
-     * Returns the user of the session: the common name in the certificate of the client that opened it. The user is the same on all nodes.
-     * It is empty if the client had no such name, or if the state machine does not support users; see {@link StateMachine#usersSince}.
+     * Returns the user of the session. This is the common name in the certificate of the client that opened the session. The user is the same on
+     * all nodes. It is empty if the client had no such name, or if the state machine does not support users; see
+     * {@link StateMachine#usersSince}.
      */
     default String user() {
         return "";

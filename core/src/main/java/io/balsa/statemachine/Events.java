@@ -5,12 +5,12 @@ import org.agrona.DirectBuffer;
 /**
  * Sends messages from the state machine to clients. The events of a session are numbered from 1, and its client receives them in this order.
  *
- * <p>Events are part of the replicated state, so a client also receives them after a new connection or a change of leader. Each session
- * keeps its newest events. Their memory is limited to {@code session.reply.bytes} divided by {@code session.max}, but at least
- * {@value #MAX_LENGTH} bytes and at most 1 MiB. If a client is so slow that older events are discarded, it is told which events it has
- * missed.
+ * <p>Events are part of the replicated state, so a client also receives them after a new connection or a change of leader. Each session keeps
+ * its newest events. The memory for the events of one session is {@code session.reply.bytes} divided by {@code session.max}. It is at least
+ * {@value #MAX_LENGTH} bytes and at most 1 MiB. If a client is too slow, its oldest events are discarded. The client is then told which events
+ * it has missed.
  *
- * <p>Threading: the apply thread, and only while the state machine applies a command or an expired timer, or handles the start or end of a
+ * <p>Threading: the apply thread. The state machine may send events only while it handles a command, an expired timer, or the start or end of a
  * session.
  */
 public interface Events {

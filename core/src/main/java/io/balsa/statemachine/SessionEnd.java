@@ -2,11 +2,11 @@ package io.balsa.statemachine;
 
 /** Why a client session has ended. */
 public enum SessionEnd {
-    /** The client has closed it. */
+    /** The client has closed the session. */
     CLOSED,
     /**
-     * The cluster has closed it, because there were too many sessions or too many stored replies, and this session was the least recently used one.
-     * Its client may still be running, and then opens a new session.
+     * The cluster has closed the session, because there were too many sessions or too many stored replies. The cluster chooses the least
+     * recently used session. If the client is still running, it opens a new session.
      */
     EVICTED
 }

@@ -5,12 +5,12 @@ package io.balsa.statemachine;
  * when the session ends.
  *
  * <p>{@link CommittedCommand#sessionId} is the session of a command. The state machine learns of a new session before the session's first
- * command. It learns of the end after the last command. Like commands, these calls have the same position in the log on all nodes. The
- * rules of {@link #apply} for determinism and exceptions also hold for these calls. The session opens or ends even if the method throws an
- * exception.
+ * command. It learns of the end of a session after the session's last command. Like commands, these calls have the same position in the log on
+ * all nodes. The rules of {@link #apply} for determinism and exceptions also hold for these calls. The session opens or ends even if the method
+ * throws an exception.
  *
- * <p>A client closes its session when the client itself is closed. If its process or connection ends, the session remains open, so that the client
- * can continue in it. To release something after a time, use a {@link TimedStateMachine} as well.
+ * <p>A client closes its session when the client itself is closed. If only its process or its connection ends, the session remains open. The
+ * client can then reconnect and continue the session. To release something after a time, use a {@link TimedStateMachine} as well.
  */
 public interface SessionStateMachine extends StateMachine {
     /**
@@ -22,7 +22,10 @@ public interface SessionStateMachine extends StateMachine {
         return 0;
     }
 
-    /** Called once, before all other methods of this interface, also before {@link #loadSnapshot}. The default does nothing. */
+    /**
+     * Gives the state machine an object with which it can send events. Called once, before {@link #loadSnapshot} and before all other methods of
+     * this interface. The default does nothing.
+     */
     default void useEvents(final Events events) {}
 
     /**

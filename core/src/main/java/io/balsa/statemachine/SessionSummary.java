@@ -3,8 +3,8 @@ package io.balsa.statemachine;
 /**
  * Describes an open client session, for tools.
  *
- * @param id index of the entry that opened it
- * @param user its owner, empty for none
- * @param lastSequence number of its last applied command, 0 for none
+ * @param id index of the entry that opened the session
+ * @param user owner of the session; empty if it has none
+ * @param lastSequence number of the session's last applied command; 0 if there is none
  */
 public record SessionSummary(long id, String user, long lastSequence) {}

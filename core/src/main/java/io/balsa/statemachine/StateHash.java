@@ -3,7 +3,7 @@ package io.balsa.statemachine;
 import org.agrona.DirectBuffer;
 
 /**
- * Computes a hash of replicated state, to find replicas that differ. It is the same on all machines and Java releases. It is not suitable
+ * Computes a hash of replicated state, to find replicas that differ. The hash is the same on all machines and Java releases. It is not suitable
  * for security.
  *
  * <p>Threading: stateless. Ownership: buffers are borrowed for the call.

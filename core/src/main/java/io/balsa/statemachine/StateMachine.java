@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The replicated service. The same commands in the same order must produce the same state and the same responses on every node.
  *
- * <p>Threading: the methods are never called at the same time. The apply thread calls them, except {@link #loadSnapshot}, which may take
- * long and runs on another thread. Each call sees the effects of all earlier calls. Ownership: buffers are borrowed until the method
+ * <p>Threading: the methods are never called at the same time. The apply thread calls all methods except {@link #loadSnapshot}. That method may
+ * take long, so it runs on another thread. Each call sees the effects of all earlier calls. Ownership: buffers are borrowed until the method
  * returns.
  *
  * <p>Determinism: commands must not use random numbers, the order of identity hashes, or the clock of the machine. A
@@ -44,7 +44,7 @@ public interface StateMachine extends AutoCloseable {
      *
      * <p>During a rolling upgrade, old and new builds apply the same log. So a new build must behave exactly like the previous build until
      * {@link CommittedCommand#version} returns the new version. Until then, it must also answer new kinds of commands as the previous build
-     * does, because an old leader accepts them into the log.
+     * does. These commands can be in the log, because an old leader accepts them.
      *
      * <p>The leader activates a version as soon as all members can apply it. A node with an older state machine then stops and reports the
      * reason.
@@ -68,12 +68,12 @@ public interface StateMachine extends AutoCloseable {
      * Applies a committed command and writes its response. Called once for each command, in log order.
      *
      * <p>For invalid input, write a response, or throw a {@link CommandRejectedException} before any change. After any other exception, the
-     * command counts as applied, including all changes made so far, and the client gets an error. An exception must occur on all nodes in
+     * client gets an error. The command then counts as applied, and the changes that it has made remain. An exception must occur on all nodes in
      * the same way, otherwise the replicas differ.
      *
-     * <p>If the problem affects only this node, such as a failed disk of the state machine, the node must stop: throw an
-     * {@link ApplyException}. The node also stops after an {@link Error}, such as a lack of memory, and after an exception that is caused
-     * by an {@code Error} or an {@code ApplyException}. After a restart, it applies the command again.
+     * <p>Some problems affect only this node, such as a failed disk of the state machine. In that case, throw an {@link ApplyException}, which
+     * stops the node. An {@link Error}, such as a lack of memory, also stops the node. So does any exception whose cause is an {@code Error} or
+     * an {@code ApplyException}. After a restart, the node applies the command again.
      */
     void apply(CommittedCommand command, ResponseWriter response);
 
@@ -84,20 +84,20 @@ public interface StateMachine extends AutoCloseable {
      * <p>Batches differ between nodes, so the replicated state must not depend on them. Any exception stops the node. The default does
      * nothing.
      *
-     * <p>After a restart, the node loads its newest snapshot, if there is one, and applies all later commands again. So a database must not
-     * keep what an earlier process has flushed.
+     * <p>After a restart, the node loads its newest snapshot, if there is one, and applies all later commands again. So if the state is in a
+     * database, the state machine must discard the data that was flushed before the restart.
      *
-     * @param appliedIndex index of the last applied entry. The batch may also contain some timers of the next entry
+     * @param appliedIndex index of the last applied entry. The batch may also include some of the timers that the next entry causes to expire
      */
     default void onBatchEnd(final long appliedIndex) {}
 
     /**
-     * Returns whether a command may be added to the log. The leader calls this before it replicates the command. If the result is false, it
-     * rejects the command, as it does for a full disk. Use this method to reject commands when memory becomes scarce, because each
-     * committed command must be applied on all nodes.
+     * Returns whether a command may be added to the log. The leader calls this before it replicates the command. If the result is false, the
+     * leader rejects the command, as it does for a full disk. Use this method to reject commands when little memory is left. After the commit it
+     * is too late, because all nodes must then apply the command.
      *
-     * <p>Always accept commands that make the state smaller. The method must be as fast as applying a command, and must not change the
-     * state. If it throws, the command is rejected.
+     * <p>Always accept commands that make the state smaller. The method must be as fast as applying a command, and must not change the state. If
+     * it throws an exception, the command is rejected.
      *
      * @param pendingBytes total length of the commands that are in the log but not applied yet
      */
@@ -106,13 +106,13 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Executes a linearizable query. Must not change the state. If it throws an exception or {@link Error}, the client gets the message and
-     * the node continues. If the node stopped, the client would repeat the query on the other nodes and stop them, too.
+     * Executes a linearizable query. Must not change the state. If it throws an exception or {@link Error}, the client gets the message and the
+     * node continues. The node must not stop, because the client would then repeat the query on the other nodes, and stop them, too.
      */
     void query(DirectBuffer query, int offset, int length, ResponseWriter response);
 
     /**
-     * Executes a query of a user. The node calls this method, and the default ignores the user.
+     * Executes a query of a user. The node always calls this overload. The default implementation calls the overload without a user.
      *
      * @param user the common name in the certificate of the client; empty if there is none
      */
@@ -129,7 +129,8 @@ public interface StateMachine extends AutoCloseable {
      * Checks whether a client may administer the cluster: change its members or its leader, and copy the whole state with a snapshot.
      * Implement this method if the state machine has users. By default, every client is allowed.
      *
-     * <p>The node that gets the request calls this with its current state. Must not change the state.
+     * <p>The node that gets the request calls this method, so the check uses the current state of that node. The method must not change the
+     * state.
      *
      * @param credentials the credentials that the client has sent, see {@link io.balsa.client.ClientConfig.Builder#credentials}; may be
      *     empty
@@ -138,7 +139,8 @@ public interface StateMachine extends AutoCloseable {
     default void checkAdministrator(final byte[] credentials) {}
 
     /**
-     * Checks whether a user may administer the cluster. The node calls this method, and the default ignores the user.
+     * Checks whether a user may administer the cluster. The node always calls this overload. The default implementation calls the overload
+     * without a user.
      *
      * @param user the common name in the certificate of the client; empty if there is none
      */
@@ -150,24 +152,27 @@ public interface StateMachine extends AutoCloseable {
      * Returns a hash of the whole state, to compare replicas. It must be equal on all nodes that have applied the same commands. The method
      * may take long. {@link StateHash} helps to compute it. The default of 0 means that the state cannot be compared.
      *
-     * <p>Without a {@link #quickHash}, the nodes of a running cluster call this method at the same indexes of the log, and report replicas that
-     * differ. The longer it takes, the less often they call it. They stop calling it until their next start if it has taken longer than
-     * the setting {@code state.compare.pause.ms} twice in a row, or four times as long once. If it throws an exception, the state is not compared.
+     * <p>If there is no {@link #quickHash}, the nodes of a running cluster call this method at the same indexes of the log. They report replicas
+     * that differ. The longer the method takes, the less often the nodes call it. If the method is too slow, a node does not call it again until
+     * the node restarts. It is too slow if two calls in a row exceed the setting {@code state.compare.pause.ms}, or if one call exceeds four
+     * times that setting. If the method throws an exception, the state is not compared.
      */
     default long stateHash() {
         return 0;
     }
 
     /**
-     * Quickly returns a hash of the state, or of its most important parts. The nodes of a running cluster compare it instead of
-     * {@link #stateHash}, at a fixed distance in the log. Implement it for a large state. With the default of 0, they use {@code stateHash}.
+     * Quickly returns a hash of the state, or of its most important parts. The nodes of a running cluster compare this hash instead of
+     * {@link #stateHash}, at regular intervals of log entries. Implement this method if the state is large. With the default of 0, the nodes use
+     * {@code stateHash}.
      *
-     * <p>The hash must be equal on all nodes that have applied the same commands, even after a restart and after {@link #loadSnapshot}. So
-     * it must depend only on the state. For example, keep a sum of the hashes of all items. With each change, subtract the hash of
-     * the old item and add the hash of the new item. A build that computes either hash differently
-     * needs a higher {@link #commandVersion}.
+     * <p>The hash must be equal on all nodes that have applied the same commands, even after a restart and after {@link #loadSnapshot}. So it
+     * must depend only on the state. For example, keep a sum of the hashes of all items. With each change, subtract the hash of the old item and
+     * add the hash of the new item. If a new build changes the result of this method or of {@code stateHash}, it needs a higher
+     * {@link #commandVersion}.
      *
-     * <p>No command is applied meanwhile, so the method should take at most a millisecond. If it throws an exception, the state is not compared.
+     * <p>No command is applied while this method runs, so it should take at most a millisecond. If it throws an exception, the state is not
+     * compared.
      */
     default long quickHash() {
         return 0;
@@ -184,8 +189,9 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Replaces the whole state with one that a {@link StateSnapshot} has written, perhaps on another node. Must read all bytes, so that
-     * {@link SnapshotSource#remaining} is 0 afterwards. If a view is still open, the content of the view must not change.
+     * Replaces the whole state with the state that a {@link StateSnapshot} has written. The snapshot may come from another node. Must read all
+     * bytes, so that {@link SnapshotSource#remaining} is 0 afterwards. If a view from {@code beginSnapshot} is still open, its content must not
+     * change.
      *
      * @throws RuntimeException if the bytes are damaged or not a valid state; the node then stops, because the state may be partly replaced
      */

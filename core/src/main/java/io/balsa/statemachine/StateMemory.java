@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  * A block of memory outside the heap for replicated state.
  *
  * <p>If the process has reached {@code -XX:MaxDirectMemorySize}, the block is still allocated, directly from the operating system. This is
- * necessary because a committed command must be applied. Without the memory, the node would stop at this command, also after each restart.
+ * necessary because a committed command must be applied. Without the memory, the node would stop at this command, and again after each restart.
  * All other nodes would stop, too.
  *
- * <p>The limit is enforced earlier: the leader rejects commands that would make the state larger, before they are in the log
- * ({@link StateMachine#canTake}). {@link #freeBytes} returns how much memory is left.
+ * <p>The leader enforces the limit earlier, before a command is in the log. If too little memory is left, it rejects commands that would make
+ * the state larger ({@link StateMachine#canTake}). {@link #freeBytes} returns how much memory is left.
  *
  * <p>Threading: each block has one owner, which closes it. Any thread may call {@link #freeBytes}. Errors: an {@link OutOfMemoryError} if
  * the operating system has no more memory.
@@ -28,11 +28,11 @@ public final class StateMemory implements AutoCloseable {
     /** Memory allocated above the limit, in bytes. */
     private static final AtomicLong BEYOND = new AtomicLong();
 
-    /** The machine's memory divided by this number is reserved for code, classes and threads. */
+    /** One sixteenth of the machine's memory is reserved for code, classes and threads. */
     private static final int SHARE_FOR_JAVA = 16;
     /**
-     * The machine's memory divided by this number is always available for state, even if the heap may use almost all memory. Few programs
-     * fill such a large heap.
+     * A quarter of the machine's memory is always available for state, even if the heap may use almost all memory. Few programs fill such a
+     * large heap.
      */
     private static final int LEAST_SHARE = 4;
 
@@ -69,14 +69,17 @@ public final class StateMemory implements AutoCloseable {
         }
     }
 
-    /** Returns whether an allocation would fail again. This avoids a slow failure: the JVM tries to free memory for half a second. */
+    /**
+     * Returns whether an allocation would fail again. This check avoids a slow failure: before the JVM fails an allocation, it tries for half a
+     * second to free memory.
+     */
     private static boolean isExhausted(final int bytes) {
         return ranOut && freeBytes() < bytes;
     }
 
     /**
-     * Returns memory that does not have to be closed, because the garbage collector releases it with the buffer. Above the limit, the
-     * memory is on the heap.
+     * Returns memory that does not have to be closed, because the garbage collector releases it with the buffer. If the limit for direct memory
+     * is reached, the buffer is allocated on the heap.
      *
      * @param alignment alignment of the address outside the heap, a power of two
      */
@@ -98,15 +101,15 @@ public final class StateMemory implements AutoCloseable {
     }
 
     /**
-     * Returns the maximum memory outside the heap that the process should use, in bytes. This is {@code -XX:MaxDirectMemorySize}, or less
-     * if the machine or the container has less.
+     * Returns the maximum memory outside the heap that the process should use, in bytes. This is {@code -XX:MaxDirectMemorySize}, or less if the
+     * machine or the container does not have that much memory.
      */
     public static long limitBytes() {
         return Limit.BYTES;
     }
 
     /**
-     * Computes the limit. If a process uses more memory than exists, Linux kills it, and would kill it again after each restart.
+     * Computes the limit. If a process uses more memory than exists, Linux kills the process. The same would happen again after each restart.
      *
      * @param setBytes limit of the JVM
      * @param heapBytes maximum length of the heap

@@ -7,13 +7,13 @@ import java.io.IOException;
  * The state of a state machine at one log index. It is written while the state machine continues.
  *
  * <p>Threading: created by {@link StateMachine#beginSnapshot} on the apply thread. One other thread then calls {@link #write} and
- * {@link #close}, in parallel to {@link StateMachine#apply} and {@link StateMachine#query}. It sees all earlier changes of the apply
+ * {@link #close}, in parallel to {@link StateMachine#apply} and {@link StateMachine#query}. That thread sees all earlier changes of the apply
  * thread.
  */
 public interface StateSnapshot extends AutoCloseable {
     /**
-     * Writes the next bytes of the state, at most about 100 KB. Each call must be short, because the node may be stopped between two calls,
-     * and because other work shares the disk.
+     * Writes the next bytes of the state, at most about 100 KB. Each call must be short, because the node can stop the snapshot only between two
+     * calls. Also, other work needs the same disk.
      *
      * @return whether more bytes follow
      * @throws IOException if the sink throws it; the snapshot is then closed
@@ -21,8 +21,8 @@ public interface StateSnapshot extends AutoCloseable {
     boolean write(SnapshotSink sink) throws IOException;
 
     /**
-     * Releases the state. Called once, even if not all bytes were written, and before the state machine is closed. The apply thread may
-     * reuse the released memory, so this method must synchronize with that thread.
+     * Releases the state. Called once before the state machine is closed, even if not all bytes were written. The apply thread may reuse the
+     * released memory, so this method must synchronize with that thread.
      */
     @Override
     void close();

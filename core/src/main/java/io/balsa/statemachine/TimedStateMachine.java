@@ -8,9 +8,9 @@ package io.balsa.statemachine;
  */
 public interface TimedStateMachine extends StateMachine {
     /**
-     * Returns the first command version in which this state machine uses the clock. If an earlier build did not use it, return the new
-     * {@link #commandVersion}: the clock then starts when that version becomes active. The default is 0, for a service that has always used
-     * the clock.
+     * Returns the first command version in which this state machine uses the clock. If an earlier build did not use the clock, return the new
+     * {@link #commandVersion}. The clock then starts when that version becomes active. The default is 0, for a service that has always used the
+     * clock.
      */
     default int timedSince() {
         return 0;
@@ -24,7 +24,10 @@ public interface TimedStateMachine extends StateMachine {
         return 1;
     }
 
-    /** Called once, before all other methods of this interface, also before {@link #loadSnapshot}. The default does nothing. */
+    /**
+     * Gives the state machine the clock and the timers. Called once, before {@link #loadSnapshot} and before all other methods of this
+     * interface. The default does nothing.
+     */
     default void useTimers(final Timers timers) {}
 
     /**

@@ -4,12 +4,12 @@ package io.balsa.statemachine;
  * The replicated clock of the cluster and its timers. They are part of the replicated state, so they are the same on all nodes, even after
  * a restart or a change of leader.
  *
- * <p>The leader sets the clock with entries of the log. Between two entries the clock stands still, and it never goes back. It follows the
- * clock of the leader's machine. That clock can be behind the clock of the cluster, for example after a change of leader. The clock of the
- * cluster then runs at 9/10 of the normal speed until both are equal.
+ * <p>The leader sets the clock with entries of the log. The clock does not change between two of these entries, and it never goes back. It
+ * follows the clock of the leader's machine. The machine's clock can be behind the clock of the cluster, for example after a change of leader.
+ * The clock of the cluster then runs at 9/10 of the normal speed until both are equal.
  *
- * <p>Threading: the apply thread, and only while the state machine applies a command or an expired timer, or handles the start or end of a
- * session. A query may call {@link #timeMs}, {@link #count} and {@link #expiryMs}.
+ * <p>Threading: the apply thread. The state machine may call the methods only while it handles a command, an expired timer, or the start or end
+ * of a session. As an exception, a query may call {@link #timeMs}, {@link #count} and {@link #expiryMs}.
  */
 public interface Timers {
     /** Value of {@link #expiryMs} if there is no such timer. */

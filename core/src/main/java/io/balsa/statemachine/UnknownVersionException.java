@@ -1,7 +1,7 @@
 package io.balsa.statemachine;
 
 /**
- * The log or a snapshot contains something that this release or its state machine is too old to apply. This is the cause of the
+ * This release of Balsa, or the state machine, is too old to apply something in the log or in a snapshot. This exception is the cause of the
  * {@link ApplyException} that stops the node.
  */
 public final class UnknownVersionException extends IllegalStateException {

@@ -5,11 +5,11 @@ import java.util.function.ToIntFunction;
 /**
  * The types of a service and how they are encoded. Define it as a constant that the state machine and the clients share.
  *
- * @param <C> commands: they change the state
- * @param <Q> queries: they do not
- * @param <R> results of both
- * @param neededVersion returns the lowest {@link io.balsa.statemachine.StateMachine#commandVersion commandVersion} of a service that can apply
- *     the command
+ * @param <C> commands, which change the state
+ * @param <Q> queries, which only read the state
+ * @param <R> results of commands and queries
+ * @param neededVersion returns the lowest {@link io.balsa.statemachine.StateMachine#commandVersion commandVersion} that the service must have to
+ *     apply a command
  */
 public record Codecs<C, Q, R>(
         Codec<C> commands, Codec<Q> queries, Codec<R> results, ToIntFunction<? super C> neededVersion) {

@@ -38,7 +38,7 @@ final class CommandBytes {
     /**
      * Returns the command of an entry.
      *
-     * @throws CommandRejectedException if its version is not active, or the codec does not know it
+     * @throws CommandRejectedException if its version is not active, or if the codec cannot decode the command
      */
     static <C> C decode(final Codecs<C, ?, ?> codecs, final CommittedCommand entry) {
         if (entry.length() < HEAD_LENGTH) {
@@ -68,7 +68,7 @@ final class CommandBytes {
                 "the service cannot read this command; send it with a TypedClient that has the codecs of the service");
     }
 
-    /** Logs at growing intervals, because a client may repeat such commands forever. */
+    /** Logs an unreadable command. Only the 1st, 2nd, 4th, 8th and so on are logged, because a client may repeat such commands forever. */
     private static void warn(final long index, final Exception cause) {
         if (Long.bitCount(UNREADABLE.incrementAndGet()) == 1) {
             LOG.log(

@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** A copy of the saved state of a service, which is written while the service continues. */
 final class SavedState implements StateSnapshot {
     private static final System.Logger LOG = System.getLogger("io.balsa.typed");
-    /** A save that takes longer is logged. This is a quarter of the shortest default election timeout. */
+    /** If saving the state takes longer than this, a warning is logged. The value is a quarter of the shortest default election timeout. */
     private static final long LONG_MS = 100;
 
     private static final int PIECE_BYTES = 64 * 1024;
@@ -39,8 +39,9 @@ final class SavedState implements StateSnapshot {
     }
 
     /**
-     * Copies the bytes. An {@code OutOfMemoryError} is not passed on, because the state is still intact. The error would stop the node,
-     * even as the cause of an exception. It would also stop all other nodes, because they save a state of the same size.
+     * Copies the bytes. An {@code OutOfMemoryError} is replaced with an exception that has no cause, because the state is still intact. The
+     * error would stop the node, even as the cause of an exception. It would also stop all other nodes, because they save a state of the same
+     * size.
      */
     private static byte[] copy(final Supplier<byte[]> save) {
         try {

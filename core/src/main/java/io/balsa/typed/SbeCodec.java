@@ -44,7 +44,7 @@ public final class SbeCodec<T> implements Codec<T> {
     /**
      * Returns a codec that has one more message.
      *
-     * @param encode returns the header and the message
+     * @param encode returns the bytes of a message, including its header
      */
     public <M extends T> SbeCodec<T> with(
             final int templateId, final Class<M> type, final Function<M, byte[]> encode, final Decoder<M> decode) {

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Sends the commands and queries of a {@link TypedStateMachine} as objects.
  *
- * <p>The methods throw the same exceptions as those of {@link BalsaClient}, and the futures fail with them. If the state machine rejects a
- * request, the exception is a {@link io.balsa.client.RequestRejectedException}.
+ * <p>The methods throw the same exceptions as those of {@link BalsaClient}, and the futures fail with the same exceptions. If the state machine
+ * rejects a request, the exception is a {@link io.balsa.client.RequestRejectedException}.
  *
  * <p>Threading: any thread.
  */
@@ -20,7 +20,7 @@ public final class TypedClient<C, Q, R> implements AutoCloseable {
     /**
      * Creates a client for a service.
      *
-     * @param client closed with this one
+     * @param client the underlying client; closing this client also closes the underlying client
      * @param codecs codecs of the service
      */
     public TypedClient(final BalsaClient client, final Codecs<C, Q, R> codecs) {

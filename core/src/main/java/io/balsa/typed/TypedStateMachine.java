@@ -19,14 +19,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <ul>
  *   <li>Do not use random numbers or external data. Let the client put such values into the command. For the time, see
  *       {@link io.balsa.statemachine.TimedStateMachine}.
- *   <li>Do not depend on the order of a {@code HashMap} or {@code HashSet}. It can change with a restart. Use a {@code TreeMap}.
+ *   <li>Do not depend on the order of a {@code HashMap} or {@code HashSet}. The order can change with a restart. Use a {@code TreeMap}.
  *   <li>Check a command before you change anything. An exception does not undo changes.
  * </ul>
  *
  * <p>If a new build adds a command or applies one differently, it must raise {@link StateMachine#commandVersion}; see
  * {@link Codecs#needing}.
  *
- * <p>Every method of {@link StateMachine} can be overridden. For a state that takes longer than some tens of milliseconds to save, override
+ * <p>Every method of {@link StateMachine} can be overridden. If saving the state takes longer than some tens of milliseconds, override
  * {@link #beginSnapshot}, {@link #loadSnapshot} and {@link #stateHash}.
  *
  * <p>Threading: called by one thread at a time. Each call sees the effects of earlier calls.
@@ -55,18 +55,18 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
     /**
      * Returns the whole state as bytes, for a snapshot. Snapshots let the node delete old parts of the log, so that it starts quickly.
      *
-     * <p>The node applies no command meanwhile, so the state cannot change in between. The node also does no other work, so this method
-     * should take less than 100 ms.
+     * <p>The node applies no command while this method runs, so the state cannot change. The node also does no other work, so this method should
+     * take less than 100 ms.
      *
-     * <p>Equal states must give equal bytes, because the nodes compare a hash of them.
+     * <p>Equal states must give equal bytes, because the nodes compare a hash of these bytes.
      */
     byte[] save();
 
     /**
      * Replaces the whole state with a state that {@link #save} returned, on this node or another one.
      *
-     * <p>The state may come from an earlier build. During a rolling upgrade it may also come from the next build, until the new command
-     * version is active.
+     * <p>The state may come from an earlier build. During a rolling upgrade it may also come from the next build. This is possible only until
+     * the new command version is active.
      */
     void load(byte[] state);
 

@@ -20,9 +20,10 @@
  *   | version, uint16 | as the codec encodes the command ...
  * </pre>
  *
- * <p>The version is the lowest {@link io.balsa.statemachine.StateMachine#commandVersion commandVersion} that can apply the command. Until
- * it is active, all nodes reject the command with the same text, whichever build of the service they run. They do not decode it, because
- * with some codecs an old build would silently skip the new fields. Queries and results consist of the codec's bytes alone.
+ * <p>The version is the lowest {@link io.balsa.statemachine.StateMachine#commandVersion commandVersion} that can apply the command. Until that
+ * version is active, all nodes reject the command. Old and new builds use the same text for this rejection. The nodes do not even decode the
+ * command, because with some codecs an old build would silently skip the new fields. Queries and results have no version; they consist only of
+ * the codec's bytes.
  */
 @NullMarked
 package io.balsa.typed;
