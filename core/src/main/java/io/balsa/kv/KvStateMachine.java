@@ -153,7 +153,10 @@ public final class KvStateMachine implements TimedStateMachine {
         // Release the memory of compacted changes now. If the store is full, there may be no later command that does
         // this.
         parts.store.release(room.isFull());
-        return room.isFor(parts.store.current(), commandBytes);
+        // A compaction keeps the changes of its own revision. Only a later revision lets the next compaction free them.
+        return room.isFor(parts.store.current(), commandBytes)
+                || (parts.store.compactedRevision() == parts.store.revision()
+                        && room.isPaidForBy(parts.store.historyBytes(), commandBytes));
     }
 
     private boolean canDelete(final long commandBytes) {

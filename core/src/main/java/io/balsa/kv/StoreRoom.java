@@ -69,6 +69,11 @@ final class StoreRoom {
         return historyBytes <= reservedBytes / 4 || MOST_GROWTH * commandBytes <= room(store, reservedBytes / 2);
     }
 
+    /** Returns whether a history is long, and discarding it would free more memory than commands with this total length need. */
+    boolean isPaidForBy(final long historyBytes, final long commandBytes) {
+        return historyBytes > reservedBytes / 4 && MOST_GROWTH * commandBytes <= historyBytes;
+    }
+
     /** Returns whether the store has rejected a command, and has not got much memory back since. */
     boolean isFull() {
         return isFull;

@@ -189,6 +189,35 @@ class StoreMemoryTest {
         assertThat(run("-XX:MaxDirectMemorySize=32m", "read")).contains("all is there");
     }
 
+    /** A compaction keeps the changes of its own revision. Without a later revision, their memory would never be freed. */
+    @Test
+    void shouldAcceptOneWriteWhenOnlyTheNewestRevisionFillsTheHistory() {
+        try (KvHarness kv = new KvHarness(1 << 16, new StoreRoom(() -> -(1L << 30), 1 << 20))) {
+            final KvClient client = KvHistoryTest.clientOf(kv);
+            kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+            client.limitHistory(HistoryLimits.EVERYTHING);
+            for (int i = 0; i < 10; i++) {
+                client.put(new byte[] {(byte) i}, new byte[100_000]);
+            }
+            final KvTxn put = KvTxn.create().then(KvPut.of(new byte[1], new byte[1]));
+            final UnsafeBuffer command = new UnsafeBuffer(put.toCommand());
+            final long deleted = client.transact(KvTxn.create().then(KvDelete.of(KvRange.all())))
+                    .revision();
+            assertThat(kv.machine.canTake(command, 0, command.capacity(), 0)).isFalse();
+
+            client.compact(deleted);
+            assertThat(kv.machine.canTake(command, 0, command.capacity(), 0)).isTrue();
+            assertThat(kv.machine.canTake(command, 0, command.capacity(), 1 << 20))
+                    .isFalse();
+            final long written = client.transact(put).revision();
+            assertThat(kv.machine.canTake(command, 0, command.capacity(), 0)).isFalse();
+
+            client.compact(written);
+            assertThat(kv.machine.parts().store.historyBytes()).isLessThan(1 << 18);
+            assertThat(kv.machine.canTake(command, 0, command.capacity(), 0)).isFalse();
+        }
+    }
+
     private String run(final String memory, final String what) throws Exception {
         final List<String> command =
                 ChildJvm.command(List.of("-Xmx256m", memory), StoreMemoryTest.class, what, folder.toString());

@@ -158,7 +158,7 @@ public final class ServerProgram implements Callable<Integer> {
             // Java throws this error for threads, too.
             throw new ClusterException(
                     "the node cannot start: cause=" + e.getMessage()
-                            + "; allow more memory, or more threads (ulimit -u, or pids.max of a container)",
+                            + "; allow more memory (-XX:MaxDirectMemorySize, -Xmx), or more threads (ulimit -u, or pids.max of a container)",
                     e);
         }
     }
