@@ -20,10 +20,7 @@ final class Candidate {
     private long grantedMask;
     private long rejectedMask;
     private long unaskedMask;
-    /**
-     * Votes from the election that this node started in the current term, before it went back to pre-votes; 0 if there was no such
-     * election.
-     */
+    /** Votes that this node got as a candidate in the current term, before it went back to pre-votes. 0 if it was not a candidate. */
     private long lateMask;
 
     Candidate(final RaftState state, final Membership membership) {
@@ -50,8 +47,8 @@ final class Candidate {
     }
 
     /**
-     * Counts a vote for the current term while this node asks for pre-votes. After a restart or a lost leadership, the node is no longer a
-     * candidate of that term. It may already have won that election, and must not win it a second time.
+     * Counts a vote for the current term while this node asks for pre-votes. The vote is ignored if the node has restarted or was leader
+     * since it asked. The node may already have won that election, and must not win it a second time.
      */
     void onLateVote(final int voterId) {
         if (lateMask == 0) {

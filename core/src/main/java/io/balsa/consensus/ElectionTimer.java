@@ -1,8 +1,8 @@
 package io.balsa.consensus;
 
 /**
- * Counts the ticks since the last message from a leader. After a random timeout, the node starts an election. The timeout is drawn from
- * [least, most) at each restart, so two nodes rarely start an election at the same time (paper, 5.2).
+ * Counts the ticks since the last message from a leader. After a random timeout, the node starts an election. Each restart of the timer
+ * draws a timeout from [least, most), so two nodes rarely start an election at the same time (paper, 5.2).
  *
  * <p>The random numbers come from a seed, so a run can be repeated exactly. Threading: the owner of the {@link Raft}.
  */
@@ -22,8 +22,8 @@ final class ElectionTimer {
     }
 
     /**
-     * Changes the limits and draws a new timeout. While the node hears from a leader, the timeout is never restarted. So an old timeout
-     * could stay below the new limits, and would break a lease that relies on them.
+     * Changes the limits and draws a new timeout. Messages from a leader do not cause a new draw. So without this draw, the old timeout
+     * could stay below the new minimum. That would break a lease that relies on the minimum.
      */
     void configure(final int least, final int most) {
         leastTicks = least;
@@ -55,7 +55,7 @@ final class ElectionTimer {
         clock.wake();
     }
 
-    /** Returns whether the current period has lasted less than its extension by {@link #prolong}. */
+    /** Returns whether fewer ticks have passed in the current period than {@link #prolong} has added to its timeout. */
     boolean isInExtraTime() {
         return elapsedTicks() < extraTicks;
     }

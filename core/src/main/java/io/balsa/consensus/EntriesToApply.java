@@ -3,9 +3,9 @@ package io.balsa.consensus;
 /**
  * Passes committed entries to the state machine, in order and each one once.
  *
- * <p>A follower passes only entries that are durable on its own disk. A leader may pass entries earlier, up to
- * {@link RaftConfig#maxApplyAheadEntries}, but not if they include a membership change. Otherwise, after a power cut, the node would ask
- * the old members for votes, and they may no longer exist.
+ * <p>A follower passes only entries that are durable on its own disk. A leader may pass up to {@link RaftConfig#maxApplyAheadEntries}
+ * entries before they are durable, but never a membership change. A power cut could otherwise undo the change on this node. The node would
+ * then ask the old members for votes, and they may no longer exist.
  *
  * <p>No entries are passed before the current term is durable. After a crash, the node would otherwise have some of these entries but an
  * older term. It could then accept a leader of that older term, whose log has other entries at the same indexes.
@@ -22,7 +22,7 @@ final class EntriesToApply {
         takenIndex = appliedIndex;
     }
 
-    /** Checks that the entries up to {@code index}, which the log deletes, were applied. */
+    /** Handles the deletion of the log up to {@code index}, and checks that these entries were applied. */
     void onCompacted(final long index) {
         if (index > takenIndex) {
             throw new InvariantViolation("entries that are not applied must stay in the log: index=" + index

@@ -19,7 +19,8 @@ final class Follower {
     private long matchedIndex;
     /**
      * Highest index that is known to be in the leader's log. A snapshot of another member may have a higher index, if a later leader has
-     * committed more. The current leader would stop if it received an acknowledgement for entries that it does not have.
+     * committed more. The node must not acknowledge that index: a leader stops if it gets an acknowledgement for entries that it does not
+     * have.
      */
     private long leaderIndex;
 
@@ -57,8 +58,8 @@ final class Follower {
     }
 
     /**
-     * Forgets how far the logs agree, and the read round. After a broken connection, the leader may be another process: one that has lost
-     * its disk and was elected in the same term again. It would count old answers for its own entries and rounds.
+     * Forgets how far the logs agree, and the read round. While the connection was broken, the leader may have lost its disk and been
+     * elected again in the same term. It would then take old answers as answers to its new entries and rounds.
      */
     void forgetAnswers() {
         matchedIndex = 0;
@@ -110,8 +111,7 @@ final class Follower {
         if (!terms.matches(prevIndex, prevTerm)) {
             reject(prevIndex, prevTerm);
             if (!lostEntries.mayVote()) {
-                // This leader may have relied on acknowledgements of this node for everything that it has committed so
-                // far.
+                // The leader may have counted acknowledgements of this node for any entry that it has committed.
                 lostEntries.onReported(leaderCommitIndex);
             }
             return 0;
@@ -126,8 +126,8 @@ final class Follower {
      * Handles an append of the current leader if the log has no room for its entries. The append still shows up to which index the logs
      * match, and what is committed.
      *
-     * <p>The node acknowledges its entries only if the leader does not know about them yet. After each acknowledgement the leader would send
-     * more entries at once.
+     * <p>The node sends an acknowledgement only if it reports new entries to the leader. Each acknowledgement makes the leader send more
+     * entries at once, and they would not fit.
      */
     void onAppendWithoutRoom(
             final long prevIndex, final long prevTerm, final long leaderCommitIndex, final long readRound) {
@@ -137,7 +137,7 @@ final class Follower {
         lacksRoom = true;
     }
 
-    /** Removes entries although the leader's log has the same indexes and terms: their term had two leaders. */
+    /** Removes entries whose term had two leaders. The current leader has other entries with the same indexes and terms. */
     void discard(final long fromIndex) {
         if (fromIndex <= state.commitIndex()) {
             throw new InvariantViolation("a term had two leaders, and this node has committed entries of the other"
@@ -162,8 +162,8 @@ final class Follower {
         // The leader sends only an index that this node has acknowledged.
         lostEntries.onReported(leaderCommitIndex);
         final long index = Math.min(leaderCommitIndex, state.lastIndex());
-        // If this node has lost the entry, an entry of another leader may be at this index. But an entry of the current
-        // term is from the current leader, and both logs are then equal before it (paper, 5.3).
+        // If this node has lost that entry, it may have an entry of another leader at the same index. But an entry of
+        // the current term is from the current leader. Both logs are then equal up to that entry (paper, 5.3).
         final boolean isLeadersOwn =
                 index > state.commitIndex() && state.terms().matches(index, state.term());
         state.commitTo(isLeadersOwn ? index : Math.min(index, matchedIndex));
@@ -245,7 +245,7 @@ final class Follower {
     }
 
     private boolean drainReadRequest(final RaftOutput output) {
-        // The leader is not asked to confirm reads that will be rejected.
+        // Do not ask the leader to confirm reads that this node is about to reject.
         final long readId = reads.isUnasked() ? reads.unansweredReadId() : 0;
         if (readId == 0 || !output.sendReadRequest(state.leaderId(), state.term(), readId, false)) {
             return false;
@@ -322,7 +322,7 @@ final class Follower {
     }
 
     /**
-     * Adds the missing entries. The log is truncated only for a conflict (paper, figure 2, "Receiver implementation", 3). A late or
+     * Adds the missing entries. The log is truncated only if entries conflict (paper, figure 2, "Receiver implementation", 3). A late or
      * repeated append must not remove later entries, which may already be acknowledged.
      */
     private long store(final long firstIndex, final long lastIndex, final long entriesTerm) {

@@ -65,8 +65,8 @@ final class Leader {
     }
 
     /**
-     * Ends the leadership of this node. Rejects all reads that can no longer be confirmed. If the first entry of the term was not reported
-     * yet, it is removed, because no log contains it.
+     * Ends the leadership of this node. Rejects all reads that can no longer be confirmed. Removes the first entry of the term if no drain
+     * has reported it yet, because no log contains that entry.
      */
     void stop() {
         if (termStartOwed) {
@@ -110,8 +110,8 @@ final class Leader {
     // ---- Proposals
 
     /**
-     * Adds proposals. A leader that was removed from the membership continues only until another one is elected, and accepts no proposals
-     * (dissertation, 4.2.2).
+     * Adds proposals. A leader that was removed from the membership accepts no proposals, and continues only until another leader is
+     * elected (dissertation, 4.2.2).
      *
      * @return index of the first entry, or a {@link Refusal}
      */
@@ -142,9 +142,9 @@ final class Leader {
     }
 
     /**
-     * Proposes a membership change. Only one change is allowed at a time, and none before an entry of this term is committed. Otherwise a
-     * leader could miss an earlier change and commit another one that is based on the same old membership. Their majorities might then not
-     * share a voter (dissertation, 4.1, and its erratum).
+     * Proposes a membership change. Only one change is allowed at a time, and only after an entry of this term is committed. Otherwise a
+     * leader could miss an earlier change, and commit a second change that is based on the same old membership. The majorities of the two
+     * new memberships might then not share a voter (dissertation, 4.1, and its erratum).
      *
      * <p>The limits for uncommitted entries do not apply. Otherwise, the clients of a busy cluster could block the change forever.
      *
@@ -267,7 +267,10 @@ final class Leader {
 
     // ---- Output
 
-    /** Reports the entries that this leader creates itself. They are reported before any later entry. */
+    /**
+     * Reports the entries that this leader creates itself: the start of its term, and the end of a joint membership. They are reported
+     * before any later entry.
+     */
     boolean drainOwnEntries(final RaftOutput output) {
         boolean told = false;
         if (termStartOwed) {
@@ -279,8 +282,8 @@ final class Leader {
     }
 
     /**
-     * Ends a joint membership if it is marked to end automatically (dissertation, 4.3). This depends only on the membership, so a new
-     * leader does it, too.
+     * Ends a joint membership if it is marked to end automatically (dissertation, 4.3). The mark is part of the membership, so a new leader
+     * also sees it.
      */
     private boolean drainLeaveJoint(final RaftOutput output) {
         if (!tracker.membership().autoLeave()
@@ -304,8 +307,7 @@ final class Leader {
         boolean sent = replication.drain(output, ownSlot);
         if (transfer.isUnderWay()
                 && transfer.drain(output, state.term(), isReady(tracker.slotOf(transfer.targetId())))) {
-            // From now on, the target can become leader at any time, even if its voters have just heard from this
-            // leader.
+            // From now on, the target can win at any time, even if the voters have just heard from this leader.
             reads.forfeitLease();
             sent = true;
         }
@@ -336,8 +338,8 @@ final class Leader {
     }
 
     /**
-     * Commits the entries that are durable on a quorum. For entries of earlier terms, this is not sufficient (paper, 5.4.2, figure 8). They
-     * are committed together with the first entry of this term.
+     * Commits the entries that are durable on a quorum. A quorum is not sufficient for entries of earlier terms (paper, 5.4.2, figure 8).
+     * They are committed together with the first entry of this term.
      */
     private void advanceCommit() {
         if (!quorumMoved) {
@@ -359,11 +361,11 @@ final class Leader {
     }
 
     /**
-     * Returns whether the target of a transfer can start its election. Usually it must have the whole log. After a broken connection, it must
-     * acknowledge its entries again, because it may have lost some.
+     * Returns whether the target of a transfer can start its election. Usually the target must have the whole log. After a broken
+     * connection, the target must acknowledge its entries again, because it may have lost some.
      *
-     * <p>A target that may lack entries cannot acknowledge them while its disk is full. It learns about a loss from a heartbeat, and then does
-     * not start an election.
+     * <p>In a transfer that allows missing entries, the target may have a full disk and be unable to acknowledge. So the leader only sends
+     * it a heartbeat first. If the target has lost entries, it learns this from the heartbeat, and does not start an election.
      */
     private boolean isReady(final int targetSlot) {
         if (targetSlot < 0) {

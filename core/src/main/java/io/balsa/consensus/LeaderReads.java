@@ -3,17 +3,17 @@ package io.balsa.consensus;
 import io.balsa.consensus.progress.ProgressTracker;
 
 /**
- * Confirms linearizable reads on the leader, both local reads and reads on followers. It uses rounds of messages or a lease (dissertation,
- * 6.4).
+ * Confirms linearizable reads on the leader, both local reads and reads on followers. The leader uses a lease, or a <em>round</em>: one
+ * message to each follower, and the answers (dissertation, 6.4).
  *
  * <p>The lease works as follows. If a quorum has answered a round, its members still accepted this leader after the round had started.
  * After that, they do not vote until the minimum election timeout has passed. So no other node can become leader until
- * {@code leaseDurationNs} after the <em>start</em> of the round. This holds if the clocks drift apart by less than the election timeout
- * minus the lease duration.
+ * {@code leaseDurationNs} after the <em>start</em> of the round. The clocks must not drift apart too far: the drift must be less than the
+ * election timeout minus the lease duration.
  *
  * <p>The time is checked when a read is requested. So a process that was paused notices that its lease has ended, and uses a round instead.
- * After this leader has asked another node to start an election, there is no lease for the rest of the term. That message may take effect
- * much later, and the voters do not wait in this case.
+ * After this leader has asked another node to start an election, there is no lease for the rest of the term. That election may start much
+ * later, and its voters do not wait for the election timeout.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -52,7 +52,7 @@ final class LeaderReads {
         isLeaseWanted = isWanted;
     }
 
-    /** Renews the lease, which happens with each heartbeat. */
+    /** Requests a round that renews the lease. Called for each heartbeat. */
     void onHeartbeatDue() {
         leaseRoundDue = isLeaseOn();
     }

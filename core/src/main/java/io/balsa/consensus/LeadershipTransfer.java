@@ -2,11 +2,11 @@ package io.balsa.consensus;
 
 /**
  * Transfers leadership to a given follower (dissertation, section 3.10). The leader stops accepting proposals and waits until the follower
- * has the whole log. It then asks the follower to start an election immediately, and again with each heartbeat. If this does not succeed
- * within an election timeout, the leader cancels the transfer and accepts proposals again.
+ * has the whole log. It then asks the follower to start an election immediately, and repeats the request with each heartbeat. If the
+ * transfer does not succeed within an election timeout, the leader cancels the transfer and accepts proposals again.
  *
- * <p>If too few disks have room for the leader's last entries, these entries can never be committed. In that case, the transfer may start
- * although the follower does not have them.
+ * <p>If too few disks have room for the leader's last entries, these entries can never be committed. In that case, the caller may allow a
+ * transfer to a follower that lacks these entries.
  *
  * <p>The end of each transfer is reported once. The transfer was successful if the next leader is the given follower, and if this node
  * hears from it within an election timeout.
@@ -22,7 +22,7 @@ final class LeadershipTransfer {
     private boolean told;
     private boolean isWithoutTail;
     private int deposedForId;
-    /** Targets of ended transfers that were not reported yet, in order. Negative if the transfer failed. */
+    /** Target ids of the transfers that have ended but were not reported yet, in order. An id is negated if its transfer failed. */
     private int[] ended = NONE;
 
     private int endedCount;
@@ -71,11 +71,11 @@ final class LeadershipTransfer {
             remember(targetId, false);
             targetId = 0;
         }
-        // Stops waiting for the next leader. If the election had another result, this node may never hear of a leader.
+        // Also stop waiting for the next leader. If the target did not win, this node may never hear of a leader.
         onLeaderKnown(0);
     }
 
-    /** Reports success for a transfer to this leader itself. */
+    /** Handles a transfer whose target is this leader itself. The transfer succeeds immediately. */
     void succeedAtOnce(final int ownId) {
         giveUp();
         remember(ownId, true);
@@ -99,7 +99,7 @@ final class LeadershipTransfer {
         targetId = 0;
     }
 
-    /** Handles a new leader. With 0, the transfer counts as failed. */
+    /** Handles a new leader. If {@code leaderId} is 0, the transfer counts as failed. */
     void onLeaderKnown(final int leaderId) {
         if (deposedForId != 0) {
             remember(deposedForId, leaderId == deposedForId);

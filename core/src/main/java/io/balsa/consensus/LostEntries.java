@@ -13,19 +13,19 @@ package io.balsa.consensus;
  *   3  recovered     everything
  * </pre>
  *
- * <p>Step 1 is necessary because the node may also have lost the newest term, in which it had helped to commit entries. It could then
- * accept an older leader that has not stepped down yet, and help it to commit other entries at the same indexes. A majority would be enough
- * to find the newest committed term. But this node may have forgotten a vote that it gave in a later term, and that candidate could still
- * win. A removed member that does not know about its removal is not asked. This is unsafe only if that member has been such a candidate
- * since before its removal.
+ * <p>Step 1 is necessary because the node may also have lost the newest term, in which it had helped to commit entries. The node could then
+ * follow an older leader that has not stepped down yet. That leader could commit other entries at the same indexes. To find the newest term
+ * with committed entries, a majority would be enough. But all other voters must confirm the leader, because this node may have forgotten
+ * its vote in an even later term. The candidate that got this vote could still win. Removed members are not asked, even if they do not know
+ * about their removal. This is unsafe only if a removed member got the forgotten vote before its removal, and is still a candidate.
  *
  * <p>The request of step 1 is a linearizable read (dissertation, 6.4) that only the other voters confirm. {@link PeerReads} handles it on
  * the leader.
  *
  * <p>Step 2 ends when two things are committed and durable on this node. The first is an entry of its current term, because the leader of
- * that term has all entries committed in earlier terms. The second is this leader's commit index at the end of step 1, because those
- * commits may have counted this node. Fetching only the entries that are known to be lost is not sufficient, because the node may have
- * acknowledged more.
+ * that term has all entries committed in earlier terms. The second is the log up to the leader's commit index at the end of step 1. The
+ * leader may have counted this node when it committed those entries. Fetching only the entries that are known to be lost is not sufficient,
+ * because the node may have acknowledged more.
  *
  * <p>A node cannot detect such a loss by itself. After a repair, the caller reports the loss with {@link RecoveredState#votingFrom}.
  * Otherwise a leader or another member reports how much of the log this node once had.
@@ -66,7 +66,7 @@ final class LostEntries {
     }
 
     /**
-     * Handles the report of another member that this node once had the log up to {@code index}.
+     * Handles a report from another member: this node once had the log up to {@code index}.
      *
      * @return true if the node no longer has these entries and did not know about the loss
      */
@@ -93,8 +93,8 @@ final class LostEntries {
     }
 
     /**
-     * Handles the confirmation of a read. Only the answer to the last request ends step 1. While such a request is pending, the leader
-     * knows that this node does not answer.
+     * Handles the confirmation of a read. Only the answer to the last request ends step 1. While that request is pending, the leader knows
+     * that this node sends no answers.
      *
      * @param index highest index that the leader may have committed with earlier acknowledgements of this node
      */

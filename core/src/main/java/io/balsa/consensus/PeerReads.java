@@ -4,11 +4,11 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.ProgressTracker;
 
 /**
- * Reads of followers that the leader must confirm (dissertation, 6.4). One slot per follower is sufficient, because a read number includes
- * all earlier reads of that follower.
+ * Reads of followers that the leader must confirm (dissertation, 6.4). One slot per follower is sufficient, because the confirmation of a
+ * read also confirms all earlier reads of that follower.
  *
- * <p>Each slot contains the reads that wait for a round and those in the current round. A request during a round waits for the next one,
- * because the index of the current round may be older than the read.
+ * <p>Each slot contains the reads that wait for a round and those in the current round. A request that arrives during a round waits for the
+ * next round. The commit index of the current round may be too old for that read.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -71,8 +71,8 @@ final class PeerReads {
     /**
      * Answers the reads that were confirmed, by a quorum or by all other voters.
      *
-     * <p>A removed member gets no answer. It receives no more entries, so its reads would wait for them. Each answer would also make it believe
-     * that it still has a leader.
+     * <p>A removed member gets no answer. It receives no more entries, so its reads might wait forever. Each answer would also make the
+     * member believe that it still has a leader.
      */
     boolean drain(
             final RaftOutput output,
@@ -99,9 +99,9 @@ final class PeerReads {
     }
 
     /**
-     * Returns whether all voters have confirmed a round, except the silent ones (see {@link #silentMask}). If only one voter is silent,
-     * this is sufficient, because a later leader needs the vote of another voter. If several are silent, they might elect a leader among
-     * themselves. So a majority must have confirmed as well.
+     * Returns whether all voters have confirmed a round, except the silent ones (see {@link #silentMask}). With only one silent voter,
+     * nothing more is needed: a later leader needs the vote of one of the others. Several silent voters might elect a leader among
+     * themselves. In that case, a majority must have confirmed as well.
      */
     private boolean isConfirmedByOthers(
             final long round, final long confirmedRound, final ProgressTracker tracker, final int ownSlot) {

@@ -3,15 +3,16 @@ package io.balsa.consensus;
 /**
  * Stores the few answers that cannot be computed from the state. It keeps one answer of each kind per peer.
  *
- * <p>A newer answer replaces an older one of the same kind that was not sent yet. This has the same effect as a lost message. A linear
- * search is sufficient, because a node has few peers. Peers that are not members, because they were removed or will be added, also get a
- * slot when they need one.
+ * <p>A newer answer replaces an older one of the same kind that was not sent yet. For the peer, the older answer is like a lost message. A
+ * linear search is sufficient, because a node has few peers. A peer that is not a member also gets a slot if necessary. Such a peer was
+ * removed, or will be added.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class PeerReplies {
     /**
-     * The hint that is sent with a rejection of index 0: a long message is arriving, and the node expects to store it. Older leaders ignore the hint.
+     * A special hint in a rejection of index 0. It means that a long message is arriving, and that the node expects to store that message.
+     * Older leaders ignore the hint.
      */
     static final long RECEIVING_HINT = 1;
 
@@ -40,8 +41,8 @@ final class PeerReplies {
     }
 
     /**
-     * Stores the answer to a pre-vote. If it is granted, the term is the one that the candidate would start. Otherwise it is the current
-     * term of this node.
+     * Stores the answer to a pre-vote. A granted pre-vote contains the term that the candidate would start. A rejection contains the
+     * current term of this node.
      */
     void owePreVoteReply(final int peerId, final long term, final boolean granted) {
         final Slot slot = slotOf(peerId);
@@ -50,16 +51,17 @@ final class PeerReplies {
     }
 
     /**
-     * Stores an answer that informs a leader or candidate of an older term about the newer term. Without it, a node with a higher term
-     * could stay isolated while its peers follow the old leader. A candidate could also stay in an old term forever. The answer is a
-     * rejection of index 0. It has no effect if the receiver is leader of the newer term by then.
+     * Stores an answer that reports this node's term to a leader or candidate of an older term. Without this answer, a node with a higher
+     * term could stay isolated while its peers follow the old leader. A candidate could also stay in an old term forever. The answer is a
+     * rejection of index 0. The answer has no effect if the receiver has become leader of the newer term in the meantime.
      */
     void oweStaleTermReply(final int peerId) {
         owe(slotOf(peerId), STALE_TERM | RECEIVING, STALE_TERM);
     }
 
     /**
-     * Stores an answer that only informs the leader that this node follows it. For a leader, a rejection of index 0 has no other effect.
+     * Stores an answer that only shows the leader that this node still follows it. The answer is a rejection of index 0, which has no other
+     * effect on a leader.
      *
      * @param hasRoom whether the node expects to store the message that is arriving
      */
@@ -76,7 +78,7 @@ final class PeerReplies {
     }
 
     /**
-     * Sends the stored answers that may be sent. A vote that was not sent yet is withdrawn if the node has lost entries.
+     * Sends the stored answers that may be sent. If the node has lost entries, it sends a rejection instead of a granted vote.
      *
      * @param durable whether the term and vote of this node are durable
      */
@@ -99,13 +101,13 @@ final class PeerReplies {
     /** @return the kinds of answers that were not sent */
     private int send(final RaftOutput output, final Slot slot, final boolean durable) {
         int left = slot.kinds;
-        // A pre-vote is not a promise, but it must wait, too. Otherwise, the next term could cancel a vote that is
-        // still being written to disk. With slow syncs, there would never be a leader.
+        // A pre-vote is not a promise, but it must also wait for the sync. Otherwise, it could lead to a new term,
+        // which cancels a vote that is still being written to disk. With slow syncs, there would never be a leader.
         if (!durable) {
             return left;
         }
         final long term = state.term();
-        // The node may have learned since then that it has lost entries.
+        // Since the node granted the vote, it may have learned that it has lost entries.
         final int valid = lostEntries.mayVote() ? left : left & ~(VOTE_GRANTED | PRE_VOTE_GRANTED);
         if ((left & VOTE) != 0 && sendVote(output, slot.peerId, term, false, (valid & VOTE_GRANTED) != 0)) {
             left &= ~(VOTE | VOTE_GRANTED);

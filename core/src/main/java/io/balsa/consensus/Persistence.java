@@ -3,9 +3,9 @@ package io.balsa.consensus;
 /**
  * Tracks which data of this node is durable. A single sequence of numbers covers all writes of hard state and log.
  *
- * <p>The caller reports a sequence number as durable, not a log index. A log write uses one number per entry. So within a <em>run</em> of
- * writes, the durable index can be computed from the reported number, even if a sync covers several writes. A hard state uses one number
- * and starts a new run. Truncating the log also starts a new run:
+ * <p>The caller reports a sequence number as durable, not a log index. A log write uses one number per entry. A <em>run</em> is a series of
+ * log writes in which numbers and indexes increase together. Within a run, the durable index can be computed from the reported number, even
+ * if a sync covers several writes. A hard state uses one number and starts a new run. Truncating the log also starts a new run:
  *
  * <pre>
  *   sequence   1    2    3    4    5    6    7
@@ -14,9 +14,9 @@ package io.balsa.consensus;
  *                   valid only up to index 2
  * </pre>
  *
- * <p>When the log is truncated, the last valid index of earlier runs decreases. This is important if entries are written, removed, and
- * replaced by other entries with the same indexes. A late report that the first write is durable must not be taken to cover the second
- * write. Otherwise, a follower could acknowledge an entry that is lost in a crash, and a leader could count it.
+ * <p>When the log is truncated, the last valid index of earlier runs decreases. The reason is that removed entries are replaced by other
+ * entries with the same indexes. A late report about the removed entries must not make the new entries count as durable. Otherwise, a
+ * follower could acknowledge an entry that is lost in a crash, and a leader could count it.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -92,7 +92,7 @@ final class Persistence {
             return;
         }
         persistedSequence = sequence;
-        // A run stays until the next one has begun to be durable, because it may be only partly durable.
+        // Keep a run until the first write of the next run is durable. Before that, a part of it may not be durable.
         while (runCount > 1 && firstSequences[1] <= sequence) {
             countOldestRun(sequence);
             dropOldestRun();

@@ -32,8 +32,8 @@ public final class Raft implements RaftInput {
      * Creates a follower with the recovered state. If the log has membership entries after {@link RecoveredState#appliedIndex}, report each
      * with {@link #onMembershipEntry} next.
      *
-     * <p>After a crash, the log may have entries of a newer term than the hard state, if the operating system saved the log first. The node
-     * then continues in that term and rejects older leaders. It cannot have sent a vote in that term, because the vote would be durable.
+     * <p>The operating system may save the log before the hard state. After a crash, the log may then have a newer term than the hard
+     * state. The node continues in that term and rejects older leaders. It has sent no vote in that term, because it syncs each vote first.
      */
     public Raft(final RaftConfig config, final RecoveredState recovered) {
         final TermTable terms = recovered.terms();
@@ -65,7 +65,7 @@ public final class Raft implements RaftInput {
         roles.leader().reads().rounds().onClock(nowNs);
     }
 
-    /** Starts an election, unless this node is leader, cannot be a candidate, or may have confirmed a lease that is still valid. */
+    /** Starts an election. Does nothing if this node is leader, cannot be a candidate, or must wait after a restart or for a lease. */
     public void campaign() {
         if (!isLeader() && roles.isPromotable() && !roles.isBound()) {
             roles.campaign(state.config().preVote(), false);
@@ -104,7 +104,7 @@ public final class Raft implements RaftInput {
 
     /**
      * Requests a linearizable read (dissertation, 6.4). A follower asks its leader. The result is {@link RaftOutput#onReadReady} or
-     * {@link RaftOutput#onReadRefused}, which include all reads up to the returned number.
+     * {@link RaftOutput#onReadRefused}. Each result covers all reads up to the number that it reports.
      *
      * @return number of the read, which increases with each read, or {@link Refusal#NO_LEADER}
      */
@@ -113,8 +113,8 @@ public final class Raft implements RaftInput {
     }
 
     /**
-     * Requests a read that the lease of a leader confirms immediately, without messages (dissertation, 6.4.1). Without a valid lease, it is
-     * a normal read.
+     * Requests a read. A leader with a valid lease confirms it immediately, without messages (dissertation, 6.4.1). Without a valid lease,
+     * it is a normal read.
      *
      * @param nowNs current time of the clock of {@link #onClock}
      * @return same as {@link #requestRead}
@@ -124,7 +124,7 @@ public final class Raft implements RaftInput {
     }
 
     /**
-     * Sets whether this node keeps a lease while it is leader. This costs extra messages. A node always respects the leases of other
+     * Sets whether this node keeps a lease while it is leader. A lease costs extra messages. A node always respects the leases of other
      * leaders.
      */
     public void wantLease(final boolean isWanted) {
@@ -132,8 +132,8 @@ public final class Raft implements RaftInput {
     }
 
     /**
-     * Transfers leadership to another voter (dissertation, 3.10). Proposals are rejected until the end, at most for an election timeout.
-     * {@link RaftOutput#onTransferEnded} reports the end.
+     * Transfers leadership to another voter (dissertation, 3.10). Proposals are rejected during the transfer, at most for an election
+     * timeout. {@link RaftOutput#onTransferEnded} reports the end.
      *
      * @return 0, or {@link Refusal#NOT_LEADER}, {@link Refusal#NOT_A_VOTER}, {@link Refusal#WITNESS}
      */
@@ -170,14 +170,13 @@ public final class Raft implements RaftInput {
     }
 
     /**
-     * Enables or disables group commit. With group commit, an entry is committed when a majority has stored it, and it is stored in two
-     * zones.
+     * Enables or disables group commit. With group commit, a commit needs a majority, and also copies of the entry in two zones.
      *
-     * <p>While only one zone has running voters, nothing is committed. This also applies if all voters of the other zones have lost entries:
-     * they return only after a new leader has committed an entry. Disable group commit until then.
+     * <p>While only one zone has running voters, nothing is committed. The same holds if all voters of the other zones have lost entries.
+     * They count again only after a new leader has committed an entry. Disable group commit until then.
      *
-     * <p>{@link Membership#needsTwoZones} enables it for each new leader. To remove that rule while no second zone is available, the leader
-     * must disable group commit first.
+     * <p>If {@link Membership#needsTwoZones} is true, each new leader enables group commit. A change that removes this rule also needs a
+     * commit. So while no second zone is available, disable group commit on the leader before that change.
      */
     public void groupCommit(final boolean on) {
         tracker.groupCommit(on);
@@ -248,7 +247,7 @@ public final class Raft implements RaftInput {
      *
      * @param snapshotTerm term of the entry at {@code index}
      * @param membership membership at {@code index}
-     * @return false if the log is newer by now; nothing was changed
+     * @return false if the node no longer needs the snapshot; nothing was changed
      */
     public boolean installSnapshot(final long index, final long snapshotTerm, final Membership membership) {
         if (!wantsSnapshot(index)) {
@@ -273,8 +272,8 @@ public final class Raft implements RaftInput {
     }
 
     /**
-     * Reports that, according to another member, this node once had all committed entries up to {@code index}. The node then checks whether
-     * it has lost entries.
+     * Handles a report from another member: this node once had all committed entries up to {@code index}. The node then checks whether it
+     * has lost entries.
      */
     public void onRecalled(final long index) {
         if (roles.lostEntries().onReported(index) && state.role() != Role.FOLLOWER) {
@@ -398,7 +397,7 @@ public final class Raft implements RaftInput {
         roles.onTimeoutNow(from, term);
     }
 
-    /** Removes the entries from an index on, because the leader has others of the same term. Returns false for an outdated leader. */
+    /** Removes entries from an index on, because the leader has different entries of the same term. Returns false for an old leader. */
     public boolean discardEntries(final int from, final long term, final long fromIndex) {
         return roles.onOtherEntries(from, term, fromIndex);
     }

@@ -22,13 +22,13 @@ public interface RaftInput {
     /** Handles the answer of a voter. */
     void onVoteReply(int from, long term, boolean preVote, boolean granted);
 
-    /** Handles the commit index that came with the last vote request or vote reply, and the term of that entry. */
+    /** Handles the commit index in the last vote request or vote reply. {@code term} is the term of the entry at that index. */
     void onCommitTold(long index, long term);
 
     /**
      * Handles an append with or without entries (paper, 5.3). The caller has checked the entries.
      *
-     * @param entriesTerm term of all entries, from {@code prevTerm} to {@code term}; ignored if there are none
+     * @param entriesTerm term of all entries, at least {@code prevTerm} and at most {@code term}; ignored if there are no entries
      * @return index of the first entry that the caller must write, or 0 if there is nothing to write. The caller removes any entries from
      *     that index on, and appends the message's entries from that index on
      */
@@ -62,7 +62,8 @@ public interface RaftInput {
     void onSnapshotRequest(int from, long term, long minIndex);
 
     /**
-     * Handles the request of a follower to confirm its reads up to {@code readId}, by a majority or all other voters (dissertation, 6.4).
+     * Handles the request of a follower to confirm its reads up to {@code readId} (dissertation, 6.4). With {@code unanimous}, all other
+     * voters must confirm them; otherwise a majority is sufficient.
      */
     void onReadRequest(int from, long term, long readId, boolean unanimous);
 
@@ -70,14 +71,14 @@ public interface RaftInput {
     void onReadReply(int from, long term, long readId, long index);
 
     /**
-     * Reports a membership entry in the log, from {@link #onAppendRequest} or recovery. Must be called in log order, before the next input
-     * or drain.
+     * Reports a membership entry that the caller has appended after {@link #onAppendRequest}, or has found in the log at the start. Must be
+     * called in log order, before the next input or drain.
      */
     void onMembershipEntry(long index);
 
     /**
-     * Reports that a part of a long message of a leader has arrived, such as an append request. Only necessary if heartbeats may wait behind such
-     * a message for longer than an election timeout.
+     * Reports that a part of a long message from a leader has arrived, for example of an append request. This call is only necessary if a
+     * long message can delay heartbeats for more than an election timeout.
      */
     default void onPartReceived(final int peerId) {
         // Optional: with short messages, heartbeats are sufficient.

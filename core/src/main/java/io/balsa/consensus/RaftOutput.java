@@ -4,8 +4,8 @@ package io.balsa.consensus;
  * Receives the outputs of {@link Raft#drain}, in the order of these methods.
  *
  * <p>The core calls a {@code send} method only after the state that the message reports is durable. So an implementation can execute each
- * call immediately. If a {@code send} method returns false, the message was not accepted, for example because there is no connection or the
- * queue is full. A later drain offers it again if it is still needed. An accepted message may be lost.
+ * call immediately. A {@code send} method returns false if it does not accept the message, for example because of a missing connection or a
+ * full queue. A later drain offers the message again if it is still needed. An accepted message may be lost.
  *
  * <p>Methods with a default implementation belong to optional features. With the defaults, the node offers no snapshots, followers cannot
  * read, and some events are not reported.
@@ -16,7 +16,7 @@ public interface RaftOutput {
     /**
      * Requests a durable write of term and vote. Report its end with {@link Raft#onPersisted} and the sequence number.
      *
-     * @param sequence number of this write; a report includes all lower numbers
+     * @param sequence number of this write; reporting it as durable also reports all lower numbers
      * @param votedFor id of the node, 0 for none
      */
     void onHardState(long sequence, long term, int votedFor);
@@ -24,13 +24,14 @@ public interface RaftOutput {
     /**
      * Reports that this node has lost entries up to {@code index}, according to the leader or another member. The disk was replaced by an
      * older state, emptied, or partly lost. The node stays out of elections until it has these entries again. It also needs a committed
-     * entry of the current leader's term. The node may have lost even more entries, and that leader has all of them (paper, 5.4.3).
+     * entry of the current leader's term. The reason is that the node may have lost even more entries, and the current leader has all that
+     * are committed (paper, 5.4.3).
      *
-     * <p>The caller must store the index durably until {@link RaftStatus#mayVote} returns true, and pass it to
-     * {@link RecoveredState#votingFrom} at the next start.
+     * <p>The caller must store the index durably until {@link RaftStatus#mayVote} returns true. At the next start, it must pass a stored
+     * index to {@link RecoveredState#votingFrom}.
      *
-     * <p>The node also does not answer a leader until all other voters are known to follow that leader, because it may have lost a newer
-     * term, too. It uses {@link #sendReadRequest} for this, so that method must be implemented as well.
+     * <p>The node may have lost a newer term, too. So it does not answer a leader until all other voters have confirmed that leader. The
+     * node asks for the confirmation with {@link #sendReadRequest}, so that method must be implemented as well.
      *
      * <p>The default implementation stops the node. Without the stored index, the node would vote after a restart.
      */
@@ -66,7 +67,7 @@ public interface RaftOutput {
     /**
      * Sends a vote request, or with {@code preVote} a pre-vote request (paper, 5.2; dissertation, 9.6).
      *
-     * @param leadershipTransfer whether the leader has asked this node to start the election, so the receiver may vote although it hears
+     * @param leadershipTransfer whether the leader has asked this node to start the election. The receiver may then vote although it hears
      *     from a leader
      * @param priority priority of the candidate, {@link RaftConfig#priority}
      * @param commitIndex last index that this node knows to be committed; the receiver passes it to {@link Raft#onCommitTold} after the
@@ -102,10 +103,10 @@ public interface RaftOutput {
      * @param prevIndex index before the first entry
      * @param prevTerm term of the entry at {@code prevIndex}
      * @param entriesTerm term of all entries sent
-     * @param entryCount number of entries to send, from {@code prevIndex + 1} on; 0 to find the position where the logs agree, or to send
-     *     the commit index
+     * @param entryCount number of entries to send, from {@code prevIndex + 1} on. It is 0 if the leader only searches where the logs agree,
+     *     or only sends the commit index
      * @param commitIndex commit index of the leader
-     * @param readRound newest round that confirms reads; the reply returns it
+     * @param readRound number of the leader's newest round of messages for confirming reads; the reply returns this number
      * @return how many entries and bytes were accepted, packed by {@link Taken#of}; this may be fewer than {@code entryCount}.
      *     {@link Taken#NOTHING} if the message was not accepted
      */
@@ -185,7 +186,7 @@ public interface RaftOutput {
      */
     void onReadReady(long readId, long index);
 
-    /** Reports that all other reads up to {@code readId} cannot be confirmed, because the leader that should confirm them is lost. */
+    /** Rejects all reads up to {@code readId} that were not reported as ready. The node has lost the leader that should confirm them. */
     void onReadRefused(long readId);
 
     /**

@@ -102,8 +102,8 @@ final class RaftState {
     }
 
     /**
-     * Returns the last index of the snapshot that this node is receiving, 0 for none. Until the snapshot has arrived, the node may ignore
-     * other messages.
+     * Returns the last index of the snapshot that this node is receiving, 0 for none. While this index is above the commit index, the node
+     * does not start an election.
      */
     long pendingSnapshotIndex() {
         return pendingSnapshotIndex;
@@ -173,8 +173,8 @@ final class RaftState {
     }
 
     /**
-     * Handles a new membership entry in the log. A leader proposes such an entry only after it has applied all earlier ones. So the earlier
-     * ones are committed.
+     * Handles a new membership entry in the log. A leader proposes a membership entry only after it has applied all earlier membership
+     * entries. So those are committed.
      */
     void onMembershipEntry(final long index) {
         if (!terms.contains(index)) {
@@ -185,7 +185,7 @@ final class RaftState {
         memberships.add(index);
     }
 
-    /** Handles a membership that was applied, which must be committed. */
+    /** Handles a membership entry that was applied. Checks that the entry is committed. */
     void onMembershipApplied(final long index) {
         memberships.onApplied(index);
         if (index > commitIndex) {

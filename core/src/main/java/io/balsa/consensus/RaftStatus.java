@@ -71,7 +71,10 @@ public final class RaftStatus {
         return state.terms().termAt(index);
     }
 
-    /** Returns the index at which a term starts, if the log still has that entry and has this term at {@code index}; otherwise 0. */
+    /**
+     * Returns the index of the first entry of {@code term}. Returns 0 if the entry at {@code index} does not have this term, or if the log
+     * no longer has the first entry.
+     */
     public long termStartIndex(final long index, final long term) {
         return state.terms().matches(index, term) ? state.terms().firstIndexOfTerm(index) : 0;
     }
@@ -123,8 +126,8 @@ public final class RaftStatus {
     }
 
     /**
-     * Returns whether this node may answer its leader and can request reads. After a loss of entries, it first waits until all other voters
-     * have confirmed that leader. This may take long, because one of them may not be running.
+     * Returns whether this node may answer its leader and can request reads. A node that has lost entries first waits until all other
+     * voters have confirmed that leader. This may take long, because one of them may not be running.
      */
     public boolean mayAnswer() {
         return roles.lostEntries().mayAnswer();

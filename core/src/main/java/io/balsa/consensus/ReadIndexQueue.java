@@ -4,12 +4,13 @@ package io.balsa.consensus;
  * Confirms linearizable reads without a log entry (dissertation, section 6.4).
  *
  * <p>Reads are numbered in the order of arrival. On a leader, a <em>round</em> includes all waiting reads and stores the commit index at
- * its start. The round is confirmed when a quorum has answered a message that was sent after the start. This proves that no other leader
+ * its start. The round is confirmed when a quorum has answered a message that was sent after the start. This proves that no later leader
  * had committed anything when the round started. So the stored index includes all writes that were acknowledged before the reads were
  * requested.
  *
- * <p>Reads are never added to a running round, because their clients may already have seen a later commit. An answer confirms its own round
- * and all earlier ones. A follower asks its leader to confirm its reads, and repeats the request until it gets an answer.
+ * <p>A read is never added to a running round, because its client may already have seen a commit after the round's index. An answer
+ * confirms its own round and all earlier ones. A follower asks its leader to confirm its reads, and repeats the request until it gets an
+ * answer.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -83,7 +84,7 @@ final class ReadIndexQueue {
         }
     }
 
-    /** Confirms all reads, because no other leader can have committed anything. */
+    /** Confirms all reads. The caller must know that no later leader has committed anything. */
     void confirmAll(final long commitIndex) {
         roundCount = 0;
         begunReadId = newestReadId;
@@ -91,7 +92,7 @@ final class ReadIndexQueue {
         readyIndex = commitIndex;
     }
 
-    /** Rejects all reads that are not confirmed yet, because the leader that should confirm them is lost. */
+    /** Rejects all reads that are not confirmed yet. The node has lost the leader that should confirm them. */
     void refuseAll() {
         roundCount = 0;
         begunReadId = newestReadId;

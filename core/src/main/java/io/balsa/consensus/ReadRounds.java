@@ -4,11 +4,11 @@ package io.balsa.consensus;
  * Numbers the rounds in which a leader asks its followers whether they still follow it (dissertation, 6.4). Each message to followers
  * contains the number of the current round, and each answer returns it. This class also stores the start time of each round.
  *
- * <p>An answer to a round proves that its sender still followed this leader at some time after the start of the round. The numbers increase
- * over all terms.
+ * <p>An answer to a round proves that its sender still followed this leader at some time after the start of the round. The numbers keep
+ * increasing when the term changes.
  *
- * <p>The start time of a round comes from the last call of {@link #onClock} before the round. It may be too early but never too late, so a
- * lease that starts at this time never ends too late (dissertation, 6.4.1).
+ * <p>The start time of a round comes from the last call of {@link #onClock} before the round. This time may be too early, but never too
+ * late. So a lease that starts at this time never ends too late (dissertation, 6.4.1).
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -42,8 +42,7 @@ final class ReadRounds {
             forgetTimes();
         }
         if (beganNs.length > 0) {
-            // This is also necessary for rounds without a time, because the array element contains the time of an older
-            // round.
+            // Overwrite the element even if no time is stored. It still contains the time of an older round.
             beganNs[(int) (newest % REMEMBERED)] = remembersTime ? nowNs : NEVER;
         }
         return newest;

@@ -8,16 +8,16 @@ import io.balsa.consensus.membership.Membership;
  * @param membership membership at {@code appliedIndex}; for a new node, the first membership of the group
  * @param term last stored term, 0 for a new node
  * @param votedFor id of the node that got the vote in that term, 0 for none
- * @param terms terms of the recovered log, which is completely durable; the core becomes the owner
- * @param commitIndex highest index known to be committed, from {@code appliedIndex} to the last index. If it is not stored, use
+ * @param terms terms of the recovered log. The whole log must be durable. The core becomes the owner of this table
+ * @param commitIndex highest index known to be committed, from {@code appliedIndex} to the last index. If the caller does not store it, use
  *     {@code appliedIndex}; a leader will report the current value
  * @param appliedIndex index of the last entry that the state machine has applied, at least the base of the log. Later entries are passed to
  *     the state machine again
  * @param voteFromIndex minimum commit index at which this node may vote and lead, 0 for immediately. A node that has lost entries uses the
- *     highest index that it is known to have acknowledged. With the acknowledgement, it had promised not to vote for candidates without
- *     these entries. It votes again after an entry of its current term is committed at this index or later, see
- *     {@link RaftOutput#onEntriesLost}. Use {@link #NEVER} for a node that must never vote again; it must be removed from the members and
- *     added again
+ *     highest index that it is known to have acknowledged. An acknowledgement is a promise not to vote for candidates that lack these
+ *     entries. The node votes again after an entry of its current term is committed at this index or later, see
+ *     {@link RaftOutput#onEntriesLost}. Use {@link #NEVER} for a node that must never vote again. That node must be removed from the
+ *     members and added again
  */
 public record RecoveredState(
         Membership membership,

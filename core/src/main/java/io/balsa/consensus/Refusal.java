@@ -3,8 +3,8 @@ package io.balsa.consensus;
 import io.balsa.consensus.membership.MembershipRefusedException;
 
 /**
- * The reason why the core rejected a request. Reasons are negative numbers, so a method can return either a reason or an index. This path
- * must not allocate memory.
+ * The reason why the core rejected a request. Reasons are negative numbers. So a method can return either a reason or an index, without
+ * allocating memory.
  */
 public final class Refusal {
     /** This node is not the leader; {@link Raft#leaderId()} may know the leader. */
@@ -25,7 +25,7 @@ public final class Refusal {
     public static final int NO_OWN_TERM_COMMIT = -8;
     /** The membership is joint; it must end before the next change. */
     public static final int JOINT = -9;
-    /** The membership is not joint, so it cannot end. */
+    /** The change would leave a joint membership, but the membership is not joint. */
     public static final int NOT_JOINT = -10;
     /** No voter would remain. */
     public static final int NO_VOTERS = -11;
@@ -36,8 +36,8 @@ public final class Refusal {
     /** This leader was removed from the group and only continues until another leader is elected. */
     public static final int NOT_A_MEMBER = -14;
     /**
-     * The given node is a witness, whose log has no payloads. It can never be leader. It cannot become another kind of member, and another
-     * voter cannot become a witness.
+     * The given node is a witness, whose log has no payloads. It can never be leader. A witness cannot become another kind of member, and a
+     * normal voter cannot become a witness.
      */
     public static final int WITNESS = -15;
     /** A majority could consist of witnesses, and the payloads of committed entries might then not exist anywhere. */

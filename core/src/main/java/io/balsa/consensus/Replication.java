@@ -56,8 +56,8 @@ final class Replication {
 
     private boolean replicate(final RaftOutput output, final int slot, final long commitToCarry) {
         final Progress progress = tracker.progressAt(slot);
-        // If there is no snapshot yet, the leader continues with appends. The next snapshot may have to wait for an
-        // entry that cannot be committed without this member.
+        // If there is no snapshot yet, the leader continues with appends. The next snapshot may have to wait for a
+        // commit, and that commit may need this member.
         if (progress.needsSnapshot(state.terms().baseIndex()) && offerSnapshot(output, slot, progress)) {
             return true;
         }
@@ -76,8 +76,8 @@ final class Replication {
     }
 
     /**
-     * Returns the last index that is durable on a voter that can be the next leader. A witness with more entries would reject all candidates.
-     * If they need its vote, the group would never have a leader again.
+     * Returns the last index that a witness may receive. This index is durable on a voter that can be the next leader. A witness with more
+     * entries would reject all candidates. If the candidates need its vote, the group would never have a leader again.
      */
     private long lastIndexForWitnesses() {
         final Membership membership = tracker.membership();

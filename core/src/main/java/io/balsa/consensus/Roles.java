@@ -7,8 +7,8 @@ import io.balsa.consensus.quorum.VoteResult;
 /**
  * Manages the role of a node and the changes between roles (paper, figure 4).
  *
- * <p>All role changes happen in this class. So everything that belongs to a role, such as reads, transfers and stored answers, ends with
- * each change.
+ * <p>All role changes happen in this class. So each change can end everything that belongs to the old role, such as reads, transfers and
+ * stored answers.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -16,10 +16,7 @@ final class Roles {
     /** A tick so far in the past that any lease from that time has ended. */
     private static final long NEVER = Long.MIN_VALUE / 2;
 
-    /**
-     * Upper limit for the expected duration of another voter's sync, in election timeouts. A disk that hung once must not delay elections
-     * for long.
-     */
+    /** Longest expected sync of another voter, in election timeouts. A disk that hung once must not delay elections for long. */
     private static final long LONGEST_SYNC = 10;
 
     private final RaftState state;
@@ -97,7 +94,7 @@ final class Roles {
 
     /**
      * Returns whether this node can become a candidate. It must be a voter, must not be a witness, and must not have lost entries. It must
-     * also have no pending snapshot or membership change, which could remove it from the voters.
+     * also have no pending snapshot or membership change, because either could remove it from the voters.
      */
     boolean isPromotable() {
         final Membership membership = tracker.membership();
@@ -115,9 +112,9 @@ final class Roles {
     }
 
     /**
-     * Returns whether a lease that this node has confirmed may still be valid (dissertation, 6.4.1). The time starts with the last message
-     * of a leader, even if this node has a newer term by now. The old leader may not know the newer term yet, and may still answer reads.
-     * After a restart, the node may also have confirmed a lease that it has forgotten.
+     * Returns whether a lease that this node has confirmed may still be valid (dissertation, 6.4.1). The node counts from the last message
+     * of a leader, even if it has a newer term by now. The old leader may not know the newer term yet, and may still answer reads. After a
+     * restart, the node may also have confirmed a lease that it has forgotten.
      */
     private boolean keepsLease() {
         final RaftConfig config = state.config();
@@ -159,14 +156,15 @@ final class Roles {
 
     private void tickFollower() {
         follower.tick();
-        // A new term would cancel a vote that is being written to disk, and would start with another slow sync. There
-        // would never be a leader.
+        // Wait while a vote is being written to disk. A new term would cancel the vote and need another slow sync, so
+        // there would never be a leader.
         if (timer.hasTimedOut() && !isVoteUnderWay()) {
             if (isPromotable()) {
                 campaign(state.config().preVote(), false);
             } else {
                 timer.restart();
-                // A node that gets no messages any more does not learn about the next leader. Its reads must still end.
+                // Forget the leader, so that the waiting reads are rejected. This node may never hear of another
+                // leader.
                 becomeFollower(state.term(), 0);
             }
         }
@@ -179,7 +177,7 @@ final class Roles {
 
     /**
      * Returns whether the vote of this node may still decide an election, because other voters may be waiting for their disks. A later term
-     * would cancel the vote, and its syncs would be just as slow.
+     * would cancel the vote, and the syncs of that term would be just as slow.
      */
     private boolean mayVoteDecide() {
         return isVoteUnderWay()
@@ -196,8 +194,8 @@ final class Roles {
         if (isLeader()) {
             leader.onQuorumMoved();
         } else if (wasVoteUnderWay && !isVoteUnderWay()) {
-            // The vote is durable only now, so restart the election timeout. The disks of other voters may be just as
-            // slow, and may be busy when the request arrives.
+            // The vote is durable only now, so restart the election timeout. Also extend it by two syncs: the disks of
+            // other voters may be just as slow, and may still be busy when the request arrives.
             final long syncTicks =
                     Math.min(timer.elapsedTicks(), LONGEST_SYNC * state.config().electionTicks());
             timer.onHeard();
@@ -266,7 +264,7 @@ final class Roles {
     // ---- Messages between roles
 
     /**
-     * Handles the term of a vote request. If it is higher, this node becomes a follower, except if it has recently heard from a leader.
+     * Handles the term of a vote request. A higher term makes this node a follower, unless the node has recently heard from a leader.
      *
      * @return false if the candidate gets no answer, or only learns about the current term
      */
@@ -277,16 +275,15 @@ final class Roles {
             if (preVote) {
                 voter.refusePreVote(from);
             } else {
-                // See figure 2, "RequestVote", 1. The answer tells the candidate the current term. Without it, the
-                // candidate might never
-                // catch up with that term.
+                // See figure 2, "RequestVote", 1. The answer tells the candidate the current term. Without the answer,
+                // the candidate might never reach that term.
                 replies.oweStaleTermReply(from);
             }
             return false;
         }
         // A node that hears from a leader does not vote, because a removed server could otherwise replace that leader
-        // (dissertation, 4.2.3). A restarted node may have lost entries and must learn about this first, so it does not
-        // vote for any candidate.
+        // (dissertation, 4.2.3). A node that has just restarted does not vote at all. It may have lost entries, and
+        // needs time to learn about the loss.
         if (isStarting() || (!leadershipTransfer && (keepsLease() || (term > state.term() && isLeaderHeard())))) {
             return false;
         }
@@ -328,12 +325,12 @@ final class Roles {
     }
 
     /**
-     * Handles the commit index and its term in a vote request or vote reply. If this node has the same entry, it also has the same entries
-     * before it, so it commits them (paper, 5.3).
+     * Handles the commit index and its term in a vote request or vote reply. If this node has the same entry, all earlier entries are the
+     * same too. So the node commits them (paper, 5.3).
      *
-     * <p>Without this, a group could be blocked. A leader that removes itself steps down after it has applied its removal. The last other
-     * node may not know yet that the removal is committed. It then needs the vote of the removed node. The removed node refuses this vote if
-     * its own log is longer.
+     * <p>Without this rule, a group could be blocked. A leader that removes itself steps down after it has applied its removal. The only
+     * remaining voter may not know yet that the removal is committed. That voter then needs the vote of the removed node. The removed node
+     * refuses this vote if its own log is longer.
      *
      * <p>Messages of a later term are ignored here. The entry may have been committed in that later term. But this node could still accept
      * a leader of an earlier term, whose log has another entry at the same index.
@@ -373,7 +370,7 @@ final class Roles {
 
     /**
      * Handles a part of a long message that is still arriving. Heartbeats wait behind such a message. So each part counts as a heartbeat,
-     * and the node answers at the heartbeat interval. Otherwise, on a slow network, followers would replace each leader that sends such a
+     * and the node answers once per heartbeat interval. Otherwise, on a slow network, followers would replace each leader that sends a long
      * message.
      */
     void onPartReceived(final int from) {
@@ -465,7 +462,7 @@ final class Roles {
                     case FOLLOWER -> follower.drain(output);
                     case PRE_CANDIDATE -> candidate.drain(output);
                     // The term must be durable first. Otherwise, after a crash, this node could ask again in the same
-                    // term with a shorter log, and count a vote that was given for the longer one.
+                    // term with a shorter log. It could then count a vote given for the longer log.
                     case CANDIDATE -> durable && candidate.drain(output);
                     case LEADER -> leader.drainMessages(output);
                 };
@@ -482,7 +479,10 @@ final class Roles {
         return true;
     }
 
-    /** Changes the role. Reads wait for the leader of one term, so they are rejected when the leader or the term changes. */
+    /**
+     * Changes the role, and rejects the waiting reads. A follower keeps its reads if the leader id stays the same. This includes a higher
+     * term without a known leader, because {@code raiseTerm} has already set the id to 0.
+     */
     private void enter(final Role role, final int leaderId) {
         if (state.role() != role || state.leaderId() != leaderId || role != Role.FOLLOWER) {
             reads.refuseAll();

@@ -3,11 +3,11 @@ package io.balsa.consensus;
 /**
  * The term of each log entry, stored as runs of equal terms. This is all that the core needs to know about the log.
  *
- * <p>A run consists of its first index and the term of all its entries. While the leader does not change, new entries only extend the last
- * run. So appending needs no memory.
+ * <p>A run is a series of entries with the same term. The table stores the first index and the term of each run. While the leader does not
+ * change, new entries only extend the last run. So appending needs no memory.
  *
- * <p>{@code baseIndex} is the index before the first entry of the log. The table also contains its term. Both are 0 for a complete log.
- * Otherwise they belong to the last entry that a snapshot has replaced (paper, section 7).
+ * <p>{@code baseIndex} is the index before the first entry of the log. The table also contains the term at this index. Both values are 0 if
+ * the log starts at index 1. Otherwise they belong to the last entry that a snapshot has replaced (paper, section 7).
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -143,7 +143,7 @@ public final class TermTable {
         return run < 0 ? baseTerm : runTerms[run];
     }
 
-    /** Returns the first index with the term of {@code index}, or 0 if that entry is no longer in the log. */
+    /** Returns the index of the first entry that has the same term as {@code index}, or 0 if the log no longer has that first entry. */
     long firstIndexOfTerm(final long index) {
         final int run = runOf(index);
         return run < 0 || runTerms[run] == baseTerm ? 0 : firstIndexes[run];

@@ -4,8 +4,8 @@ package io.balsa.consensus;
  * Counts ticks and knows the next tick at which there may be work. All other ticks cost only an increment and a comparison. This matters
  * because a process may have many thousands of idle groups.
  *
- * <p>A class that waits for a time stores the start tick in a field whose name ends with {@code AtTick}. If a deadline becomes later, no
- * call is necessary, because a tick that comes too early has no effect. If a deadline may become earlier, the class calls {@link #wake}.
+ * <p>A class that waits for a time stores the start tick in a field whose name ends with {@code AtTick}. If its deadline may become
+ * earlier, the class calls {@link #wake}. A later deadline needs no call, because an early check of the deadline has no effect.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */

@@ -5,8 +5,8 @@ package io.balsa.consensus;
  * have several.
  *
  * <p>A leader proposes a change only after all earlier ones are applied. So a log with two changes proves that the first one is committed.
- * After a restart, a node has no other way to know this before it hears from a leader. Without this knowledge, it might start an election
- * with a membership that is two changes old. The majorities of the two memberships might then not share a voter.
+ * A restarted node needs this proof until it hears from a leader. Without the proof, the node might start an election with a membership
+ * that is two changes old. The majorities of the two memberships might then not share a voter.
  *
  * <p>Threading: the owner of the {@link Raft}. Source: dissertation, 4.1.
  */

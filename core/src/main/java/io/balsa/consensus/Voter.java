@@ -24,7 +24,7 @@ final class Voter {
     /**
      * Answers a vote request of the current term, or a pre-vote request of the current or a later term.
      *
-     * @param outranked whether this node has a higher priority than the candidate, in which case it grants its vote only if the candidate's
+     * @param outranked whether this node has a higher priority than the candidate. The node then grants its vote only if the candidate's
      *     log is longer
      */
     void onRequest(
@@ -39,7 +39,8 @@ final class Voter {
                 && (!outranked || lastTerm > state.lastTerm() || lastIndex > state.lastIndex());
         final boolean free = state.votedFor() == 0 && state.leaderId() == 0;
         if (preVote) {
-            // A node that has this vote and asks for the term again has lost its disk. It must not lead a term twice.
+            // A node that already got this node's vote asks for the same term again only if it has lost its disk.
+            // Reject it, because it must not be leader twice in one term.
             final boolean granted = acceptable && (free || term > state.term());
             replies.owePreVoteReply(from, granted ? term : state.term(), granted);
             return;

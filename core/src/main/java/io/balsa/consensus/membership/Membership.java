@@ -5,19 +5,19 @@ package io.balsa.consensus.membership;
  *
  * <ul>
  *   <li><b>voters</b> elect leaders and commit entries.
- *   <li><b>outgoing voters</b> exist only in a <em>joint</em> membership. They are the voters before the change, and their majority is
- *       needed, too.
+ *   <li><b>outgoing voters</b> exist only in a <em>joint</em> membership. They are the voters from before the change. A quorum needs a
+ *       majority in both <em>halves</em>: among the (incoming) voters, and among the outgoing voters.
  *   <li><b>learners</b> receive entries but do not vote.
  *   <li><b>learners next</b> are outgoing voters that become learners at the end of the joint membership. Until then they still vote in the
  *       outgoing half.
  *   <li><b>witnesses</b> are voters of one or both halves that store no payloads, only the metadata of entries.
  *   <li><b>auto leave</b> means that the leader ends the joint membership automatically, as soon as possible.
- *   <li><b>two zones</b> means that an entry is committed only when a majority has it and it is stored in two zones, see
+ *   <li><b>two zones</b> means that an entry is committed only when a majority has it, with copies in two zones, see
  *       {@link io.balsa.consensus.quorum.ZoneQuorum}.
  * </ul>
  *
- * <p>Each member has a <em>slot</em>, which is its position among all members sorted by id. Other classes store a value per member in an
- * array by slot. The halves of the quorum are bit masks of slots, so there are at most {@value #MAX_MEMBERS} members.
+ * <p>Each member has a <em>slot</em>, which is its position among all members sorted by id. Other classes use the slot as an index into
+ * their arrays. Each half is stored as a bit mask of slots, so there are at most {@value #MAX_MEMBERS} members.
  *
  * <p>A witness saves storage: two full copies and a witness survive the loss of any one node. The votes and acknowledgements of a witness
  * count like those of other voters, because both depend only on index and term. So elections and commits are as safe as without witnesses,
@@ -25,7 +25,7 @@ package io.balsa.consensus.membership;
  *
  * <ul>
  *   <li>Each majority contains a voter that stores payloads. Otherwise committed payloads might not exist anywhere. So at most half of the
- *       voters in each half of the membership can be witnesses, which this class checks.
+ *       voters in each half of the membership can be witnesses. This class checks the limit.
  *   <li>No node becomes leader without the payloads of its entries. So a witness is never a candidate. A witness never becomes a full
  *       voter, and a full voter never becomes a witness (see {@link MembershipChanger}).
  * </ul>
@@ -226,7 +226,7 @@ public final class Membership {
         return witnessMask;
     }
 
-    /** Returns the ids of all members, sorted, and so in the order of their slots. The array is a copy. */
+    /** Returns the ids of all members, sorted. This is the order of their slots. The array is a copy. */
     public int[] members() {
         return members.clone();
     }
@@ -327,7 +327,7 @@ public final class Membership {
         return witnesses;
     }
 
-    /** Returns whether each majority of these voters contains one that stores payloads. */
+    /** Returns whether each majority of these voters contains a voter that stores payloads. */
     static boolean storesPayload(final int[] voters, final int[] witnesses) {
         return 2 * NodeIds.sharedCount(voters, witnesses) <= voters.length;
     }

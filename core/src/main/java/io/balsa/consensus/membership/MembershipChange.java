@@ -4,7 +4,8 @@ package io.balsa.consensus.membership;
  * A requested change of the {@link Membership}. It contains an ordered list of operations on nodes, and the kind of transition from the old
  * membership to the new one.
  *
- * <p>A change without operations and with {@link Transition#AUTO} ends a joint membership, except for {@link #twoZones}.
+ * <p>A change without operations and with {@link Transition#AUTO} ends a joint membership. The changes from {@link #twoZones} are the
+ * exception.
  *
  * <p>Threading: immutable; its builder belongs to one thread.
  */
@@ -15,7 +16,10 @@ public final class MembershipChange {
         ADD_VOTER,
         /** The node becomes a voter that stores no payloads. Only possible for a new node or a learner. */
         ADD_WITNESS,
-        /** The node becomes a learner. A voter loses its vote; in a joint membership, this happens at the end of the joint membership. */
+        /**
+         * The node becomes a learner. A voter loses its vote. If the change uses a joint membership, the voter keeps its vote until that
+         * membership ends.
+         */
         ADD_LEARNER,
         /** The node leaves the cluster. */
         REMOVE,
@@ -69,8 +73,8 @@ public final class MembershipChange {
     }
 
     /**
-     * Returns the change that turns on or off the rule that commits need two zones, see {@link Membership#needsTwoZones}. It has no
-     * operations, and is also possible in a joint membership.
+     * Returns the change that sets whether commits need two zones, see {@link Membership#needsTwoZones}. It has no operations, and is also
+     * possible in a joint membership.
      */
     public static MembershipChange twoZones(final boolean isNeeded) {
         return isNeeded ? REQUIRE_ZONES : LIFT_ZONES;

@@ -8,8 +8,8 @@ import io.balsa.consensus.membership.MembershipRefusedException.Reason;
  * <p>Operations are idempotent. Adding an existing member or removing an unknown one changes nothing.
  *
  * <p>A witness stays a witness until it is removed, and a voter never becomes a witness. Otherwise, the leader could apply the change
- * earlier than the node itself. The node would then store entries without payloads, treat them as complete, and become a candidate with
- * them. A removed witness can return as a full voter, or the reverse, only with an empty log. It should get a new id.
+ * earlier than the node itself. The node would then get entries without payloads, and treat them as complete. It might become a candidate
+ * with that log. To change its kind, a node must be removed and added again with an empty log. It should get a new id.
  *
  * <p>Threading: stateless.
  */

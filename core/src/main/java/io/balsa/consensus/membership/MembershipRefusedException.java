@@ -14,7 +14,7 @@ public final class MembershipRefusedException extends RuntimeException {
         ALREADY_JOINT("config is already joint"),
         /** The current membership has no voters for the outgoing half. */
         ZERO_VOTERS("can't make a zero-voter config joint"),
-        /** The membership is not joint, so it cannot end. */
+        /** The change would leave a joint membership, but the membership is not joint. */
         NOT_JOINT("can't leave a non-joint config"),
         /** The log of a witness has no payloads. So a voter cannot become a witness, and a witness cannot become another kind of member. */
         WITNESS("a witness and another member can't become each other"),

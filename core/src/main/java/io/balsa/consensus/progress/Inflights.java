@@ -46,7 +46,7 @@ final class Inflights {
         totalBytes = 0;
     }
 
-    /** Adds a message with entries up to {@code lastIndex}. The window must not be full. */
+    /** Adds a message with entries up to {@code lastIndex}. The limits must not be reached yet. */
     void add(final long lastIndex, final long messageBytes) {
         if (count == lastIndexes.length) {
             final int longer = Math.min(Math.max(2 * count, LEAST_LENGTH), Math.max(maxCount, count + 1));

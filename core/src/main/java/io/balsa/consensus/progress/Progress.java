@@ -14,7 +14,7 @@ package io.balsa.consensus.progress;
  * an append that must be sent although there are no new entries, and a heartbeat that must be sent.
  *
  * <p>Threading: the owner of the core. Source: paper, section 5.3. The three states implement the pipelining of section 10.2 in the
- * dissertation, as other replicated databases do.
+ * dissertation.
  */
 public final class Progress {
     private static final long NO_REQUEST = -1;
@@ -82,7 +82,8 @@ public final class Progress {
 
     /**
      * Returns the highest index that the member has ever acknowledged to this leader. It is above {@link #matchIndex} if the member has
-     * lost entries and does not have them again yet. Heartbeats contain it, so the member learns about its loss.
+     * lost entries and does not have them again yet. Heartbeats contain this index, at most up to the commit index, so the member learns
+     * about its loss.
      */
     public long acknowledgedIndex() {
         return acknowledgedIndex;
@@ -142,7 +143,7 @@ public final class Progress {
         receiving = false;
     }
 
-    /** Records that the member is in the middle of a long message. The flag stays set until the member's next answer. */
+    /** Records that the member is still receiving a long message. The flag stays set until the member's next answer. */
     public void onReceiving() {
         receiving = true;
     }
@@ -174,8 +175,8 @@ public final class Progress {
     }
 
     /**
-     * Returns whether an append is needed only to send the new commit index. A lost message does not matter here, because every append
-     * contains the commit index. An append is also sent whenever the leader leaves the state {@link ProgressState#REPLICATE}.
+     * Returns whether an append is needed only to send the new commit index. Such an append may be lost without harm, because every later
+     * append also contains the commit index. The leader always sends an append after the state {@link ProgressState#REPLICATE} has ended.
      */
     private boolean canBumpCommit(final long commitIndex) {
         return state == ProgressState.REPLICATE && commitIndex > sentCommitIndex && sentCommitIndex < nextIndex - 1;
@@ -259,7 +260,7 @@ public final class Progress {
         if (rejectedPrevIndex == matchIndex && matchIndex > 0) {
             // The member has acknowledged this entry earlier but no longer has it, so a part of its disk was lost.
             // Committed entries stay committed. The member may not know about the loss, and must not vote until it has
-            // the entries again. A heartbeat informs it.
+            // the entries again. A heartbeat reports the loss to the member.
             matchIndex = Math.min(rejectedPrevIndex - 1, highestMatchIndex);
             heartbeatOwed = true;
         }
@@ -270,8 +271,8 @@ public final class Progress {
     }
 
     /**
-     * Handles the report of a member that it has lost entries, but does not know how many. From now on, only new acknowledgements count.
-     * The leader continues at the same position, because the member may have lost only a few entries.
+     * Handles a member that has lost an unknown number of entries. From now on, only new acknowledgements count. The leader continues at
+     * the same position, because the member may have lost only a few entries.
      */
     public void onForgotten() {
         matchIndex = 0;
@@ -283,7 +284,10 @@ public final class Progress {
         }
     }
 
-    /** Handles the answer to a heartbeat. The leader may then send one more append. Its answer shows whether earlier appends were lost. */
+    /**
+     * Handles the answer to a heartbeat. The leader may then send one more append. The answer to that append shows whether earlier appends
+     * were lost.
+     */
     public void onHeartbeatAnswered(final long lastIndex) {
         if (state == ProgressState.PROBE || matchIndex < lastIndex) {
             appendOwed = true;
@@ -298,7 +302,7 @@ public final class Progress {
 
     /**
      * Returns whether a snapshot should be offered now. The member must be active. After a failed snapshot, the leader first waits for the
-     * answer to the next heartbeat. Otherwise a member that cannot store it would get offers without a pause.
+     * answer to the next heartbeat. Otherwise a member that cannot store the snapshot would get offers without a pause.
      *
      * @param baseIndex last index that the leader's log no longer contains
      */
@@ -310,8 +314,8 @@ public final class Progress {
     }
 
     /**
-     * Returns whether the member is receiving a snapshot, which may take long. If the member rejected the previous snapshot, the result is
-     * false, because the member will probably reject this one, too.
+     * Returns whether the member is receiving a snapshot, which may take long. The result is false if the member rejected the previous
+     * snapshot. The member will probably reject this snapshot, too.
      */
     public boolean isLoading() {
         return state == ProgressState.SNAPSHOT && !snapshotRefused;
@@ -373,7 +377,7 @@ public final class Progress {
         return ackedReadRound;
     }
 
-    /** Records that the member has confirmed a read round, because it still follows this leader. */
+    /** Records that the member has answered a read round. The answer shows that the member still follows this leader. */
     public void onReadRoundAcked(final long readRound) {
         ackedReadRound = Math.max(ackedReadRound, readRound);
     }

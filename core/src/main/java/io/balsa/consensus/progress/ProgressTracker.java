@@ -95,10 +95,10 @@ public final class ProgressTracker {
     }
 
     /**
-     * Sets the zone of the member in a slot, 0 for none. The member keeps it as long as it is a member.
+     * Sets the zone of the member in a slot, 0 for none. The zone is kept until the member is removed.
      *
-     * <p>If the membership needs two zones, a member whose zone has changed must acknowledge its entries again. It may have moved without
-     * its disk.
+     * <p>If the membership needs two zones, a member whose zone has changed must acknowledge its entries again. The member may have moved
+     * to the new zone without its disk.
      */
     public void zone(final int slot, final int zone) {
         if (zoneBySlot.length == 0) {

@@ -3,8 +3,8 @@ package io.balsa.consensus.quorum;
 /**
  * The majority of one set of voters, which is more than half of them (Raft paper, sections 5.2 and 5.3).
  *
- * <p>An empty set of voters always counts as agreeing. It is used as the second half of a {@link JointQuorum} outside joint memberships. A
- * cluster always has voters, because {@link io.balsa.consensus.membership.MembershipChanger} never removes all of them.
+ * <p>An empty set of voters always counts as agreeing. The outgoing half of a {@link JointQuorum} is empty if the membership is not joint.
+ * A cluster always has voters, because {@link io.balsa.consensus.membership.MembershipChanger} never removes all of them.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */
@@ -94,7 +94,7 @@ public final class MajorityQuorum {
         return lower(higher(a, b), higher(c, d));
     }
 
-    /** Returns the lower of two values, which must not be negative. This uses no branch, because the processor could not predict it. */
+    /** Returns the lower of two values, which must not be negative. The code avoids a branch, which the processor could not predict. */
     private static long lower(final long a, final long b) {
         return b + belowZero(a - b);
     }
