@@ -21,11 +21,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * cursor writes all waiting frames with one call. If the memory is full, the appender writes them itself.
  *
  * <p>Threading: one thread, the appender, calls {@link #claim}, {@link #publish}, {@link #moveTo}, {@link #truncate} and {@link #restart}.
- * Any thread calls {@link #write}. This guarantees:
+ * Any thread calls {@link #write}. These rules make that safe:
  *
  * <ul>
- *   <li>{@code end} is stored with release after a frame is complete, and {@link #write} reads it with acquire. So only complete frames are
- *       written.
+ *   <li>The appender stores {@code end} with release semantics after a frame is complete. {@link #write} reads it with acquire semantics.
+ *       So only complete frames are written.
  *   <li>{@code base} and {@code segment} change only under the monitor of this object, which {@link #write} holds. So the memory is not
  *       reused and the segment does not change during a write.
  *   <li>Bytes are written to the file once, in the order of their offsets. The first entry of a segment is written only after its header is
@@ -33,11 +33,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  *       only at the end of the last segment that has a header.
  * </ul>
  *
- * <p>The active segment is pinned. The previous segment stays pinned until all its entries are durable. After that, its file can be reused,
- * even if the log has no room for another one.
+ * <p>The active segment is <em>pinned</em>: its file stays open and is not reused. The previous segment stays pinned until all its entries
+ * are durable. After that, its file can be reused, even if the disk has no room for a new segment.
  *
- * <p>The monitor is held during a write and, at the start of a segment, during two syncs. Only other syncs wait for the monitor, and the
- * appender if the memory is full. The monitor is never held while entries are synced.
+ * <p>The monitor is held during a write and, at the start of a segment, during two syncs. Other syncs may wait for the monitor. The
+ * appender waits for it if the memory is full. The monitor is not held while the active segment's entries are synced.
  */
 final class AppendBuffer {
     /** Maximum length of a short write. Copying this many bytes takes about as long as waking a thread. */
@@ -109,8 +109,8 @@ final class AppendBuffer {
     }
 
     /**
-     * Writes all waiting frames. Before the first frame of a segment, it writes the segment's header, even if no frame waits. Only the last
-     * file may be without a header, so call this method before another file is created.
+     * Writes all waiting frames. If the segment has no header yet, writes the header first, even if no frame waits. Only the last file may
+     * lack a header, so call this method before another file is created.
      *
      * @return the segment that was written. The entries of all earlier segments are durable
      */
@@ -131,8 +131,8 @@ final class AppendBuffer {
     }
 
     /**
-     * Returns whether {@link #write} would only write a few frames. This is not the case at the start of a segment, where it also syncs.
-     * Appender only.
+     * Returns whether {@link #write} would only write a few frames. The result is false at the start of a segment, where a write includes
+     * syncs. Appender only.
      */
     boolean isWriteShort() {
         return segment.hasHeader() && end - segment.written() <= SHORT_WRITE_BYTES;

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads applied entries from the files of an open log, for a thread that must never delay the log.
  *
- * <p>Unlike a {@link LogCursor}, it pins no segment, and has a file open only during a call. So the log can reuse its files, be replaced or
- * be closed at any time, and an error in this class does not stop the log.
+ * <p>Unlike a {@link LogCursor}, this class pins no segment, and has a file open only during a call. So the log can reuse its files, be
+ * replaced or be closed at any time. An error in this class does not stop the log.
  *
- * <p>The caller must know that an entry is applied before it asks for it. Otherwise, it could get an uncommitted entry that another leader
- * or a snapshot replaces later.
+ * <p>The caller may ask only for entries that are applied. Otherwise, it could get an uncommitted entry that another leader or a snapshot
+ * replaces later.
  *
  * <p>Threading: one owner, on any thread. Ownership: the frames are borrowed until the next {@link #read}.
  */
@@ -45,7 +45,7 @@ public final class CommittedFrames {
     /**
      * Reads one or more consecutive entries.
      *
-     * @param fromIndex the first one
+     * @param fromIndex index of the first entry
      * @param appliedIndex the last index that may be read, at least {@code fromIndex}
      * @return their frames, or null if the first entry is no longer in the log, or not yet in a file
      * @throws io.balsa.disk.StorageException if the first entry is damaged
@@ -86,7 +86,7 @@ public final class CommittedFrames {
         return holder.sequence() >= log.segments().first().sequence();
     }
 
-    /** Returns the frames in the buffer from an index up to the applied entry, or null for none. Advances the position past them. */
+    /** Returns the frames in the buffer from {@code fromIndex} to {@code appliedIndex}, or null for none. Moves the position past them. */
     private @Nullable ByteBuffer take(final int length, final long fromIndex, final long appliedIndex) {
         int from = 0;
         int to = 0;
@@ -105,7 +105,7 @@ public final class CommittedFrames {
         return nextIndex - 1;
     }
 
-    /** Returns the checksum of that entry. */
+    /** Returns the checksum of the last entry that was read. */
     public int lastSeal() {
         return lastSeal;
     }

@@ -3,7 +3,7 @@ package io.balsa.log;
 import java.nio.file.Path;
 
 /**
- * Describes what recovery removed from the end of the log because it looked like a write interrupted by a power cut.
+ * Describes bytes that recovery removed from the end of the log. They looked like a write that a power cut had interrupted.
  *
  * @param file the last segment
  * @param offset offset of the cut in the file, in bytes

@@ -33,9 +33,9 @@ import org.agrona.CloseHelper;
  *   log/damaged-n/   the data that repair number n removed, see {@link LogRepair}
  * </pre>
  *
- * <p>In a new directory, the identity is written first, marked as incomplete. Hard state and an empty log follow, and then the mark is
- * removed. After a crash in between, the next start begins again; the node has not voted or acknowledged anything yet. Once the mark is
- * gone, a missing file means lost data, and the node does not start.
+ * <p>In a new directory, the identity is written first, marked as incomplete. The node then creates the hard state and an empty log, and
+ * marks the identity as complete. After a crash in between, the next start begins again; the node has not voted or acknowledged anything
+ * yet. Once the identity is complete, a missing file means lost data, and the node does not start.
  *
  * <p>Threading: one owner. Errors: {@link StorageException} with one line that says what to do.
  */
@@ -81,8 +81,8 @@ public final class DataDirectory implements AutoCloseable {
      * @param path the directory; missing parent directories are created, too
      * @param newIncarnation random number for a new directory
      * @param firstMembers first members of the cluster, in ascending order; empty if not known here
-     * @throws StorageException if the directory is in use, damaged, not writable or full, or if it belongs to another node, another cluster
-     *     or a cluster with different first members
+     * @throws StorageException if the directory is in use, damaged, not writable or full. Also if its node id, cluster id or first members
+     *     differ from the arguments
      */
     public static DataDirectory open(
             final Disk disk,
@@ -136,10 +136,10 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Durably marks the directory as that of a witness, or of a full node. The mark is final once the node has voted or stored an entry. The
-     * log must not be open.
+     * Durably records whether the directory belongs to a witness or to a full node. This cannot change once the node has voted or stored an
+     * entry. The log must not be open.
      *
-     * @throws StorageException if the directory has the other mark, and it is final
+     * @throws StorageException if the directory belongs to the other kind of node, and this can no longer change
      */
     public void useAsWitness(final boolean isWitness) {
         try {
@@ -312,9 +312,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /**
-     * Returns whether another directory shares these files, as a copy made with hard links does. If so, changes here also change the copy.
-     */
+    /** Returns whether another directory shares these files through hard links. If so, changes here also change that directory. */
     public boolean isShared() {
         try {
             return disk.hasOtherNames(hardStateOf(path));
@@ -394,9 +392,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * The log does not list the voters until the first membership change. So every start must use the same first members. If the list could
-     * grow later, new nodes with empty logs could form a majority and outvote the nodes that have the committed entries. While the log is
-     * still empty, the list may be corrected.
+     * Checks or stores the first members. The log does not list the voters until the first membership change. So every start must use the
+     * same first members. If the list could grow later, new nodes with empty logs could form a majority and outvote the nodes that have the
+     * committed entries. While the log is still empty, the list may be corrected.
      */
     private static void settleFirstMembers(
             final Disk disk,

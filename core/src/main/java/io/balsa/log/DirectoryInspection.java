@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param hardState the slots of the hard state; a damaged one is null. Empty if the file cannot be read at all
  * @param hardStateDamage damage in the hard state that prevents a start, or null
  * @param mustCatchUpTo index that the node must reach again before it votes, 0 for none
- * @param catchUpDamage why the mark with that index cannot be read, or null
+ * @param catchUpDamage why the file with {@code mustCatchUpTo} cannot be read, or null
  * @param otherDamage damage in other small files that prevents a start, one line per file
  * @param log result for the log
  */

@@ -13,8 +13,8 @@ import org.agrona.collections.MutableLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Inspects the identity, the hard state, the marks and the log in a data directory. It changes nothing and takes no lock, so it can also
- * inspect a running node; see {@link LogInspector} for the limitations.
+ * Inspects the identity, the hard state, the other small files and the log in a data directory. It changes nothing and takes no lock, so it
+ * can also inspect a running node; see {@link LogInspector} for the limitations.
  *
  * <p>Threading: stateless. Errors: {@link StorageException} if the directory does not belong to a node. Damage is reported, not thrown.
  */
@@ -105,7 +105,7 @@ public final class DirectoryInspector {
                 snapshot, disk, DataDirectory.logOf(directory), DataDirectory.identityOf(disk, directory));
     }
 
-    /** Returns the highest index that may have been acknowledged, according to a damaged log. */
+    /** Returns the highest index that the node with this damaged log may have acknowledged. */
     public static long highestIndex(final Disk disk, final Path directory, final LogInspection damaged) {
         try {
             return LogRepair.highestIndex(disk, damaged);
@@ -114,7 +114,7 @@ public final class DirectoryInspector {
         }
     }
 
-    /** Returns the term of an entry, 0 if the log does not contain it. The entry before the log's first one counts as well. */
+    /** Returns the term of an entry, 0 if the log does not contain it. Also works for the index before the log's first entry. */
     public static long termAt(final Disk disk, final LogInspection log, final long index) {
         if (index == log.baseIndex()) {
             return log.baseTerm();

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 final class DirectoryOwner {
     private DirectoryOwner() {}
 
-    /** Returns whether both are the same node of the same cluster. The incarnation of the new one is not known yet. */
+    /** Returns whether node id and cluster id are equal. Ignores the incarnation, which a starting node does not know yet. */
     static boolean isSame(final StorageIdentity asked, final StorageIdentity found) {
         return found.clusterId() == asked.clusterId() && found.nodeId() == asked.nodeId();
     }

@@ -24,8 +24,8 @@ public final class EntryRun {
     private long lastTerm;
 
     /**
-     * @param previousTerm term of the entry before the first one. If damage hides it, this is the term of the first entry. An entry of this
-     *     term at the previous index comes from the same leader, so it matches
+     * @param previousTerm term of the entry before the first one. If that term is lost through damage, pass the term of the first entry.
+     *     This is safe: if another log has this term at the previous index, both entries are from the same leader
      */
     EntryRun(final Path file, final long previousTerm) {
         this.file = file;

@@ -88,8 +88,8 @@ public final class HardStateFile implements AutoCloseable {
         if (!found) {
             throw Damage.at(file.path(), 0, "a term and a vote", "two slots that fail their checksums");
         }
-        // Writes both slots again. This replaces a damaged or older slot, and makes a state durable that may only be in
-        // the page cache.
+        // Write both slots again. This replaces a damaged or older slot. It also makes the state durable, in case it
+        // was only in the page cache.
         sequence++;
         force();
     }

@@ -25,7 +25,10 @@ import java.nio.file.Path;
 record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembers, boolean isWitness) {
     private static final String NAME = "node.id";
 
-    /** Bit in the format version for {@link #isWitness}. It is stored there because older releases would ignore a separate field. */
+    /**
+     * Bit in the format version for {@link #isWitness}. With this bit, older releases reject the directory. They would ignore a separate
+     * field.
+     */
     private static final int WITNESS = 1 << 14;
 
     static Path pathIn(final Path dataDirectory) {

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link TwoSlotFile} that stores an index of the log, so that the node still knows it after a restart. The file is created with the data
- * directory and holds 0 if there is no mark. So the node notices if the file is lost, and a later mark needs no disk space.
+ * directory and holds 0 until an index, the <em>mark</em>, is set. So the node notices if the file is lost, and setting a mark needs no new
+ * disk space.
  *
  * <p>Threading: immutable; each mark has one writing thread. Errors: {@link IOException}, and {@link StorageException} for a damaged file.
  */
@@ -28,7 +29,7 @@ final class IndexMark {
     static final IndexMark CATCH_UP = new IndexMark("catch-up");
     /**
      * Index of the last membership change that took effect, and is therefore committed. Without this mark, a restarted node could ask the
-     * previous members for votes, and those may be permanently lost.
+     * previous members for votes, and those members may no longer exist.
      */
     static final IndexMark MEMBERSHIP = new IndexMark("membership");
 
@@ -78,7 +79,7 @@ final class IndexMark {
         boolean done = false;
         try {
             final Slot slot = newest(file, identity);
-            // The content stays the same: a preview of a repair opens the directory, too.
+            // Write the same bytes again. A preview of a repair also opens the directory, and must change nothing.
             final Writer writer = new Writer(file, identity, slot.sequence() - 1);
             writer.write(slot.untilIndex(), slot.untilTerm());
             done = true;

@@ -6,8 +6,9 @@ import org.agrona.DirectBuffer;
 /**
  * Reads entries in order, without copying them.
  *
- * <p>Threading: one owner. It may be a different thread than the appender if it reads only committed entries. Ownership: {@link #buffer()}
- * is borrowed until the next call on the cursor. With {@link SegmentedLog#newAppenderCursor}, the next append also ends this time.
+ * <p>Threading: one owner. An owner that reads only committed entries may be another thread than the appender. Ownership: {@link #buffer()}
+ * is borrowed until the next call on the cursor. For a cursor from {@link SegmentedLog#newAppenderCursor}, the next append also makes the
+ * buffer invalid.
  */
 public interface LogCursor {
     /** Moves the cursor so that {@link #next} reads the entry with {@code index}. */

@@ -61,7 +61,7 @@ public final class LogInspector {
         this.progress = progress;
     }
 
-    /** Inspects the log of a data directory. The directory must have its manifest, or else no snapshots. */
+    /** Inspects the log of a data directory. If the manifest is lost, this method assumes that there is no snapshot. */
     public static LogInspection inspect(final Disk disk, final Path dataDirectory) {
         return inspect(disk, DataDirectory.logOf(dataDirectory), DataDirectory.identityOf(disk, dataDirectory));
     }
@@ -270,7 +270,7 @@ public final class LogInspector {
         }
     }
 
-    /** Continues at the new start of the log if a running node has removed this segment, and perhaps reused its file. */
+    /** Continues at the new start of the log if a running node has removed this segment. The node may even have reused the file. */
     private void followCompaction(final long sequence) throws IOException {
         if (manifestDamage != null) {
             return;
@@ -388,8 +388,8 @@ public final class LogInspector {
 
     /**
      * Finds the first segment of the log. A segment after a gap can be the first one if the newest snapshot contains all earlier entries.
-     * The earlier segments may belong to a log that a snapshot has replaced. The gap can also come from files that were being prepared for
-     * reuse, or from harmless damage. If there is no such segment and no manifest, the log begins with the first segment that has a header.
+     * Such a gap has three possible causes: a snapshot replaced the log, files were being prepared for reuse, or old entries are damaged.
+     * Without a manifest and without such a segment, the log begins with the first segment that has a header.
      */
     private void findBegin(final SegmentHeader header, final NewestSnapshot newest) {
         final long previousIndex = header.firstIndex() - 1;

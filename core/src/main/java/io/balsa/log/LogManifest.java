@@ -25,17 +25,17 @@ import org.jspecify.annotations.Nullable;
  * <p>The manifest stores three facts that are not in the segments themselves:
  *
  * <ul>
- *   <li>The start of the log. So removing a prefix, or replacing the log after a snapshot, is one durable step, no matter how many files it
- *       deletes.
+ *   <li>The start of the log. So one durable step can remove a prefix, or replace the log after a snapshot. The number of deleted files
+ *       does not matter.
  *   <li>The last segment that was created. So recovery notices if that segment is missing.
- *   <li>The last entry that a sync has covered. So recovery can distinguish a torn tail, which is after that entry, from damage.
+ *   <li>The last entry that a sync has covered. So recovery can distinguish a torn write from damage: only later entries can be torn.
  * </ul>
  *
- * <p>The first two are synced on each change, to both slots of a {@link TwoSlotFile}. The third changes with every sync. It is stored in a
- * separate word of the file, as the difference to the value in the slots. The word is set after each sync, before the sync is reported. So
- * the value is exact after the process has ended or crashed. After a power cut, it is the value of the last synced change or
- * {@link #checkpoint}, about a second old. For later entries, recovery uses {@link TornTail}. The value is never too high: before entries
- * are removed, it is lowered and synced.
+ * <p>The first two facts are synced on each change, to both slots of a {@link TwoSlotFile}. The third fact changes with every sync. It is
+ * stored in a separate 8-byte <em>word</em> of the file, as the difference from the index in the slots. The word is set after each sync,
+ * before the sync is reported. So the value is exact after the process has ended or crashed. After a power cut, the value is about a second
+ * old: it comes from the last synced change or {@link #checkpoint}. For later entries, recovery uses {@link TornTail}. The value is never
+ * too high, because it is lowered and synced before entries are removed.
  *
  * <pre>
  *   word    high half: CRC32C of the slots' sequence and the index    low half: the index minus the index in the slots
@@ -206,7 +206,7 @@ final class LogManifest implements AutoCloseable {
         return baseIndex;
     }
 
-    /** Returns the term of that entry, 0 for none. */
+    /** Returns the term of the entry before the log's first one, 0 for none. */
     synchronized long baseTerm() {
         return baseTerm;
     }
@@ -236,15 +236,16 @@ final class LogManifest implements AutoCloseable {
         noteSource.putLong(0, sequence, ByteOrder.LITTLE_ENDIAN);
         noteSource.putLong(Long.BYTES, index, ByteOrder.LITTLE_ENDIAN);
         final long checksum = noteChecksum.compute(noteSource, 0, noteSource.capacity());
-        // The difference always fits: each new segment causes a synced change, and one segment cannot hold more entries
-        // than fit into the field.
+        // The difference always fits into 32 bits. The slots are written for each new segment, and one segment cannot
+        // hold that many entries.
         return (checksum << Integer.SIZE) | ((index - storedIndex) & RISE_MASK);
     }
 
     /**
-     * Syncs the manifest, so that its record of the last durable entry survives a power cut. One caller at a time; it does not delay syncs.
+     * Syncs the manifest, so that its record of the last durable entry survives a power cut. One caller at a time. The call does not delay
+     * syncs of the log.
      *
-     * @throws IOException also if the file no longer has its name. The node could continue to write, but would not find anything at its next
+     * @throws IOException also if the file was deleted or moved. The node could continue to write, but would not find anything at its next
      *     start
      */
     void checkpoint() throws IOException {
@@ -290,7 +291,7 @@ final class LogManifest implements AutoCloseable {
         cut(lastSegment, index);
     }
 
-    /** Durably lowers the last durable entry and the last segment, before later ones are removed. */
+    /** Durably lowers the last durable entry and the last segment, before later entries and segments are removed. */
     synchronized void cut(final long segment, final long index) throws IOException {
         // Store the values even if they are unchanged: they may come from an attempt whose sync failed.
         lastSegment = Math.min(lastSegment, segment);
@@ -299,8 +300,8 @@ final class LogManifest implements AutoCloseable {
     }
 
     /**
-     * Durably records that the log is empty and continues in another segment. Its next entry follows the given one, which the log does not
-     * contain.
+     * Durably records that the log is empty and continues in another segment. The log starts directly after the entry with the given index
+     * and term.
      */
     synchronized void reset(final long segment, final long index, final long term) throws IOException {
         firstSegment = segment;
@@ -326,8 +327,7 @@ final class LogManifest implements AutoCloseable {
         storedIndex = durableIndex;
         do {
             sequence++;
-            // If the disk lost a write that it had confirmed, an old word may still match a new sequence. Skip such a
-            // sequence.
+            // Skip a sequence that the old word matches. This can happen if the disk lost a confirmed write.
         } while (isOfNow(foundWord));
         encode();
         file.writeBoth(record);

@@ -13,12 +13,13 @@ import org.agrona.MutableDirectBuffer;
  * separate file.
  *
  * <p>A leader whose log has no origin writes one into the first entry of its term. Until that entry is committed, another leader may
- * replace it, and the origin with it. After that, every log of the cluster has this origin permanently.
+ * replace the entry and its origin. After the commit, every log of the cluster has this origin permanently.
  *
  * <p>If nothing is synced ({@link SyncPolicy#NEVER}), a power cut can remove the entry from all logs. A leader that knows the origin then
  * writes it again. Otherwise, new members would not find it.
  *
- * <p>Entries that were removed from the log by an older release may have contained an origin that this node does not know.
+ * <p>Older releases ignore origins. If an older release has removed entries from the log, they may have contained an origin that this node
+ * does not know.
  *
  * <p>Threading: only the appender. Allocates only if the origin changes.
  */
@@ -54,7 +55,8 @@ public final class LogOrigin {
         final Origin kept = mark.origin();
         noted = kept;
         final Origin found = firstIn(log);
-        // A power cut can remove the entry, but only if the log once contained it.
+        // The entry with the origin may be missing after a compaction or a power cut. A power cut can only be the cause
+        // if the log once contained the entry.
         final boolean mayBeGone =
                 kept.index() <= log.baseIndex() || (kept.index() > log.lastIndex() && !mark.isAwaited());
         // The file may name the origin of a different log. A snapshot of that log may never have arrived. Or an older
@@ -93,7 +95,7 @@ public final class LogOrigin {
 
     /**
      * Sets the action that runs when the node stops waiting for a snapshot of one log, and follows another log. The action must discard
-     * that snapshot. The file does not contain its origin, so it could be mistaken for a snapshot of the other log.
+     * that snapshot. A snapshot file does not contain its origin, so it could be mistaken for a snapshot of the other log.
      */
     public void beforeOtherLog(final Runnable discardSnapshot) {
         beforeOtherLog = discardSnapshot;
@@ -115,8 +117,8 @@ public final class LogOrigin {
     }
 
     /**
-     * Returns the index up to which the log may have contained an origin that this node does not know, 0 for none. Only valid without an
-     * origin.
+     * Returns the last index of the deleted entries that may have contained an unknown origin, 0 for none. The result is valid only while
+     * this node knows no origin.
      */
     public long unseenIndex() {
         return unseenIndex;
@@ -128,7 +130,7 @@ public final class LogOrigin {
     }
 
     /**
-     * This node became leader and is about to append the first entry of its term.
+     * Writes the origin into the payload of a new leader's first entry, if necessary. Called before that entry is appended.
      *
      * @param payload room for {@link TermStart#LENGTH} bytes, for that entry
      * @return length of the payload, 0 if there is nothing to write
@@ -157,7 +159,7 @@ public final class LogOrigin {
     }
 
     /**
-     * Entries from another leader were written to the log.
+     * Handles entries from another leader that were written to the log.
      *
      * @param firstIndex index of the first one; any previous entries from this index on were removed
      * @param frames holds the entries from {@code offset} to {@code endOffset}
@@ -182,7 +184,7 @@ public final class LogOrigin {
         }
     }
 
-    /** All entries up to an index are committed. */
+    /** Handles the commit of all entries up to an index. */
     public void onCommit(final long index) {
         if (!isCommitted && origin.isKnown() && origin.index() <= index) {
             settle(origin);
@@ -190,8 +192,8 @@ public final class LogOrigin {
     }
 
     /**
-     * This node starts to receive a snapshot that may replace its log. The origin of the snapshot is stored at once. The process may end
-     * before the log is replaced. The next start then replaces the log, and cannot ask a leader for the origin.
+     * Handles the start of a snapshot transfer, which may replace this node's log. Stores the origin of the snapshot at once, because the
+     * process may end before the log is replaced. The next start then replaces the log, and cannot ask a leader for the origin.
      *
      * @param leaders committed origin in the log of the leader that sends the snapshot, or {@link Origin#NONE}
      */
@@ -202,8 +204,8 @@ public final class LogOrigin {
     }
 
     /**
-     * Returns whether a member has a different log than the snapshot that this node is receiving. Any member with the same log may send
-     * that snapshot, or a different snapshot.
+     * Returns whether a member's log has another origin than the snapshot that this node is receiving. Any member with the same origin may
+     * send that snapshot, or a different snapshot.
      *
      * @param members committed origin of the member's log, or {@link Origin#NONE}; the result is then false
      */
@@ -211,7 +213,7 @@ public final class LogOrigin {
         return members.isKnown() && noted.isKnown() && members.number() != noted.number();
     }
 
-    /** A snapshot has replaced the whole log. */
+    /** Handles a snapshot that has replaced the whole log. */
     public void onLogReplaced(final long index) {
         if (!isCommitted) {
             unseenIndex = index;
@@ -220,7 +222,7 @@ public final class LogOrigin {
         }
     }
 
-    /** Adopts the origin that another member has reported, because this node did not know it. */
+    /** Stores a committed origin, for example one that this node did not know until another member reported it. */
     public void settle(final Origin committed) {
         note(committed, false);
         change(committed, true);

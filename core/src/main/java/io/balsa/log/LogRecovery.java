@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A <em>torn tail</em>: bytes that were being written when the node stopped, and were never acknowledged. They can only be at the end
- *       of the last segment ({@link AppendBuffer} explains why) and after the last durable entry in the {@link LogManifest}. {@link TornTail}
- *       describes how they look. They are durably set to zero before new entries are appended, so that no later recovery mistakes old bytes
- *       for a new entry.
+ *       of the last segment; {@link AppendBuffer} explains why. They are always after the last durable entry in the {@link LogManifest}.
+ *       {@link TornTail} describes how they look. They are durably set to zero before new entries are appended. So no later recovery
+ *       mistakes old bytes for a new entry.
  *   <li>Damage: everything else, such as an invalid acknowledged entry, a missing segment or a segment of another node. A cut there would
  *       silently remove acknowledged entries. So nothing is changed, and the node does not start.
  * </ul>
@@ -43,8 +43,8 @@ final class LogRecovery {
     private final LogConfig config;
     private final OpenSegments open;
     /**
-     * Two images are used in turn. An error at the end of a segment is only detected when the next segment, which may be empty, has been
-     * read.
+     * Two images are used in turn. Recovery detects an error at the end of a segment only after it has read the next segment. It then still
+     * needs the previous image.
      */
     private SegmentImage image = new SegmentImage();
 
@@ -220,8 +220,8 @@ final class LogRecovery {
             segment.begin(lastIndex + 1, lastTerm);
             scan.begin(image, lastIndex, lastTerm);
             if (lastIndex == 0) {
-                // A log with two segments needs this memory, too. If there is too little, report it now and not at a
-                // later start.
+                // A later start with two segments needs memory for both images. If there is too little, report that
+                // now.
                 previousImage.reserve(segment.capacity());
             }
         }
@@ -276,7 +276,7 @@ final class LogRecovery {
             final LogManifest read, final LogSegment segment, final SuffixCut cut, final List<Path> later)
             throws IOException {
         durableIndex = Math.min(durableIndex, cut.fromIndex() - 1);
-        // Write the record again: it may have been read from the page cache only.
+        // Write the record again: it may exist only in the page cache.
         cut.begin(segment);
         read.cut(segment.sequence(), cut.fromIndex() - 1);
         for (int i = later.size() - 1; i > 0; i--) {
@@ -321,8 +321,8 @@ final class LogRecovery {
             TornTail.requireTorn(segment.path(), scan, dataEnd);
             final boolean heldEntries = TornTail.wholeEntryBehind(scan, dataEnd) != TornTail.NONE;
             entries.cutBehind(new CutTail(segment.path(), end, dataEnd - end, lastIndex, durableIndex, heldEntries));
-            // Use a record for this cut, too. If a sync fails here, the next start sees zeroes that are not on the
-            // disk.
+            // Write a record for this cut, too. After a failed sync, the next start would read zeroes that are only in
+            // the page cache. The record makes that start write them again.
             final SuffixCut cut = new SuffixCut(lastIndex + 1, end);
             cut.begin(segment);
             cut.finish(segment, dataEnd);
@@ -380,7 +380,7 @@ final class LogRecovery {
         return Objects.requireNonNull(allocator);
     }
 
-    /** Returns the appender's view of the free space for overwriting. */
+    /** Returns the object with which the appender checks the free space on copy-on-write file systems. */
     RoomToOverwrite roomToOverwrite() {
         return Objects.requireNonNull(roomToOverwrite);
     }

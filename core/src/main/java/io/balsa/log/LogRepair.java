@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * Repairs a damaged log by cutting it before its first damaged entry. The node can then start and get the missing entries from the others.
  *
  * <p>The damage may be outside of the entries: in unused space, or in bytes that should be zero. Such a segment keeps all its entries, and
- * the log continues after it. If the newest snapshot contains the damaged entries and all earlier ones, the log begins with the first
- * segment after the damage. No entry is then lost.
+ * the log continues after it. The newest snapshot may also contain the damaged entries and all earlier ones. The log then begins with the
+ * first segment after the damage, and no entry is lost.
  *
- * <p>Lost entries may have been acknowledged, and other nodes may rely on them. So the directory is marked first, see
+ * <p>Lost entries may have been acknowledged, and other nodes may rely on them. So the repair first records the loss in a mark, see
  * {@link IndexMark#CATCH_UP}. The node votes only after it has again reached the highest index that it may have acknowledged. The repair
  * has three steps, each durable before the next:
  *
@@ -34,10 +34,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>Replace each damaged segment with a new file that has the remaining entries, or is empty. Then update the manifest.
  * </ol>
  *
- * <p>Damaged files are never written to. If the disk cannot read a page, the page stays unreadable until the whole page is overwritten.
- * Some pages of a segment are never written completely.
+ * <p>Damaged files are never written to. If the disk cannot read a page, the page stays unreadable until the whole page is overwritten. The
+ * log writes only parts of some pages, so they would stay unreadable.
  *
- * <p>After a crash, the log is still damaged, and the repair must run again. The mark never decreases, and moved files stay where they are.
+ * <p>After a crash during the repair, the log is still damaged, and the repair must run again. The mark never decreases, and moved files
+ * stay where they are.
  *
  * <p>Threading: one owner, which has locked the directory.
  */

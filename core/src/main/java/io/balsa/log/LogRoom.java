@@ -3,10 +3,11 @@ package io.balsa.log;
 import io.balsa.disk.RoomToOverwrite;
 
 /**
- * Decides how much the log can certainly accept: the free part of the active segment, plus one more segment if it already exists.
+ * Decides whether the log has room for more entries. The room is the free part of the active segment, plus the next segment if its file
+ * exists.
  *
- * <p>Some file systems need free space even to overwrite the zeroes of a segment. On such a file system, the log accepts no more entries if
- * little space is left, and creates no segment that would use this space.
+ * <p>Some file systems need free space even to overwrite the zeroes of a segment. If little space is left on such a file system, the log
+ * accepts no more entries. It also creates no segment that would use up the remaining space.
  *
  * <p>Threading: the appender.
  */

@@ -17,8 +17,9 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds all entries that can still be read in a data directory, including entries after a damaged place and entries that a
- * {@link LogRepair} has removed. It changes nothing and takes no lock. The entries may be uncommitted, and may belong to different logs.
+ * Finds all entries that can still be read in a data directory. This includes entries after a damaged place, and entries that a
+ * {@link LogRepair} has removed. The class changes nothing and takes no lock. The entries may be uncommitted, and may belong to different
+ * logs.
  *
  * <p>Threading: one owner. Errors: {@link StorageException} if the directory does not belong to a node, or a file cannot be opened.
  */

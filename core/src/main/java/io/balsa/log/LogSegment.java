@@ -17,8 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>{@link #write} writes to the file; reads use a mapping of the whole file. Both need a pin. {@link #pin} opens and maps the file if
  * {@link OpenSegments} has closed it, and keeps it open until {@link #unpin}.
  *
- * <p>Threading: {@link AppendBuffer} describes the writers. {@link #written()} is set after the bytes are in the file. So a reader on any
- * thread that finds an entry below this offset also finds its bytes in the mapping.
+ * <p>Threading: {@link AppendBuffer} describes the writers. {@link #written()} is set after the bytes are in the file. So all entries below
+ * this offset are visible in the mapping, for readers on any thread.
  */
 final class LogSegment {
     /** The {@link #lastIndex()} of a segment that still grows. */
@@ -113,9 +113,9 @@ final class LogSegment {
     /**
      * Writes bytes to the file at {@link #written()}.
      *
-     * <p>The rest of the last page is filled with zeroes. So no sector holds new bytes followed by old bytes of a segment that used the
-     * file before. The whole page is set to zero before the bytes are written. So after a power cut at any time, each of its sectors is
-     * unchanged, or zero, or holds the new bytes.
+     * <p>The rest of the last page is filled with zeroes. In a reused file, a sector could otherwise hold new bytes followed by old bytes.
+     * The zeroes are written first, to the whole page. So after a power cut at any time, each of its sectors is unchanged, or zero, or
+     * holds the new bytes.
      */
     void write(final ByteBuffer source) throws IOException {
         final int from = written;
@@ -152,7 +152,8 @@ final class LogSegment {
     void writeAgain(final ByteBuffer image, final int from, final int to) throws IOException {
         file.file().write(SegmentLayout.HEADER_OFFSET, image.slice(SegmentLayout.HEADER_OFFSET, StoredRecord.LENGTH));
         file.file().write(from, image.slice(from, to - from));
-        // In a reused file, these zeroes may exist only in the image, but the next write relies on them.
+        // Zero the rest of the page, because the next write relies on that. In a reused file, it may be zero only in
+        // the image.
         file.file().writeZeroes(to, SegmentLayout.pageEnd(to) - to);
         writeRecord(SegmentLayout.CUT_OFFSET, new StoredRecord());
     }

@@ -28,8 +28,8 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Returns the first index of the longest range that ends at a given index and fits into the given number of bytes. The size is counted
-     * in whole files. The file with the given index is always included.
+     * Returns how far back from {@code untilIndex} the log fits into {@code bytes}, as the first index of that range. The size is counted
+     * in whole files. The file with {@code untilIndex} is always included.
      *
      * @param untilIndex last index of the range, at most {@code lastIndex() + 1}
      */
@@ -79,9 +79,11 @@ public interface LogStore extends AutoCloseable {
      * must end before that entry, or conflict with it.
      *
      * <p>The change is durable when the method returns. If the node crashes before that, the log is unchanged. The method blocks until the
-     * disk has written the change. No cursor may be used meanwhile, and afterwards each must first {@link LogCursor#seek}.
+     * disk has written the change. No cursor may be used meanwhile. Afterwards, call {@link LogCursor#seek} on each cursor before it reads
+     * again.
      *
-     * @param index index of the last entry in the snapshot, at least 1 and {@link #baseIndex()}, because removed entries were committed
+     * @param index index of the last entry in the snapshot, at least 1. It must not be below {@link #baseIndex()}, because the entries up
+     *     to there are committed
      * @param term term of that entry, at least 1
      */
     void reset(long index, long term);
@@ -126,8 +128,8 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Syncs the manifest, which records the last durable entry. After a power cut, recovery can then distinguish more damage from a torn
-     * write. The thread that calls {@link #prepare} calls this periodically.
+     * Syncs the manifest, which records the last durable entry. After a power cut, recovery then knows for more entries that they cannot be
+     * torn. The thread that calls {@link #prepare} calls this periodically.
      */
     default void checkpoint() {}
 
@@ -151,8 +153,9 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Sets a function that returns how long a new file of the log may be, so that other files still fit on the disk. There is no limit
-     * while the log has only one file, because a log with one file could never be compacted. The function must be safe for all threads.
+     * Limits the length of new log files, so that other files still fit on the disk. The function returns the limit in bytes. There is no
+     * limit while the log has only one file, because a log with one file could never be compacted. The function must be safe for all
+     * threads.
      */
     default void limitNewFiles(final LongSupplier mostBytes) {}
 

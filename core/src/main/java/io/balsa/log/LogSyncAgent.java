@@ -10,30 +10,30 @@ import org.jspecify.annotations.Nullable;
  * Syncs the hard state and the log to disk, on its own threads. One sync covers all requests made before it started, so many commands share
  * its cost.
  *
- * <p>Two threads may run the agent. The second one starts a sync while the first one is still busy, if requests are waiting. A disk can
- * accept the data of one sync while it completes another, so no request waits for an earlier sync that does not cover it. The sync that
+ * <p>Two threads may run the agent. If requests are waiting, the second thread starts a sync while the first thread is still busy. A disk
+ * can accept the data of one sync while it completes another. So no request waits for an earlier sync that does not cover it. The sync that
  * started later covers more requests. If it ends first, all these requests are durable, and the earlier sync no longer matters.
  *
  * <p>With {@link SyncPolicy#NEVER}, the consensus thread does short writes itself, see {@link #isShort}.
  *
  * <p>The hard state is synced before the log. In the other order, a crash between the two syncs could leave log entries of a term that the
- * node has forgotten. The node could then vote for, or follow, a leader whose term is older than its own log. If another sync is already
- * writing the hard state, a new one waits for it.
+ * node has forgotten. The node could then vote for, or follow, a leader whose term is older than its own log. If one sync is writing the
+ * hard state, the other sync waits for that write.
  *
  * <p>Threading: the consensus thread calls {@link #request} and later {@link #wake}. One or two threads call {@link #doWork}; each of them
- * idles with its own {@link #idleStrategy}. This guarantees:
+ * idles with its own {@link #idleStrategy}. The agent guarantees:
  *
  * <ul>
- *   <li>Everything stored and appended before {@code request(n)} is durable, as {@link SyncPolicy} defines it, before
- *       {@link #completedSequence()} reaches {@code n}. The wake-up runs after that.
+ *   <li>When {@link #completedSequence()} reaches {@code n}, everything stored and appended before {@code request(n)} is durable.
+ *       {@link SyncPolicy} defines what durable means. The {@code wakeup} callback runs after that.
  *   <li>No request followed by a {@code wake} is missed. An idle thread first marks itself as idle and then checks for requests once more.
  *       The consensus thread first stores the request and then looks for idle threads. All these accesses are volatile.
- *   <li>A request costs one volatile store. A wake-up costs a few volatile loads, and a system call only if a thread is parked.
+ *   <li>A request costs one volatile store. A {@code wake} costs a few volatile loads, and a system call only if a thread is parked.
  * </ul>
  *
  * <p>Any failed sync is final, even if a later one has already succeeded. The completed sequence no longer changes, {@link #failure()}
- * returns the cause, and the wake-up runs. A failed sync is never retried: the kernel may have dropped the data, and a later sync would
- * still succeed.
+ * returns the cause, and the {@code wakeup} callback runs. A failed sync is never retried: the kernel may have dropped the data, and a
+ * later sync would still succeed.
  */
 public final class LogSyncAgent implements Agent {
     /** Maximum number of concurrent syncs. In measurements, no disk was faster with a third one. */
@@ -41,7 +41,7 @@ public final class LogSyncAgent implements Agent {
     /** A sync that takes longer counts as slow. Disks usually need a tenth of this time. */
     public static final long SLOW_SYNC_NS = 10_000_000L;
 
-    /** Limit for a write on the consensus thread. If the last write took longer, the operating system may be waiting for the disk. */
+    /** The consensus thread writes only if the last write took at most this long. Otherwise the kernel may be waiting for the disk. */
     private static final long SHORT_WRITE_NS = 1_000_000L;
 
     private final LogStore log;

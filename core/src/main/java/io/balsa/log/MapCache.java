@@ -1,8 +1,8 @@
 package io.balsa.log;
 
 /**
- * Remembers the start and the end of the last range returned by {@link SegmentedLog#map}. Followers that keep up all request the same
- * start, and then the entries after it. So almost no request needs a search. Threading: the appender.
+ * Remembers the start and the end of the last range returned by {@link SegmentedLog#map}. For followers that are up to date, the leader
+ * asks for the same range, and then for the entries after it. So almost no request needs a search. Threading: the appender.
  */
 final class MapCache {
     /** The offset is not known. */

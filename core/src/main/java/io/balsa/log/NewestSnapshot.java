@@ -6,9 +6,9 @@ import java.nio.file.Path;
 /**
  * The last entry that a node's newest intact snapshot contains. The log continues from there.
  *
- * <p>The log may begin earlier, but not later: otherwise entries between the two would be missing. A node publishes a snapshot before it
- * removes the log entries that the snapshot contains. It also does so before it replaces the log with an empty one. So this rule also shows
- * which segments belong to the log if the {@link LogManifest} is lost.
+ * <p>The log may begin before the end of the snapshot, but there must be no gap between them. A node publishes a snapshot before it removes
+ * the log entries that the snapshot contains. It also publishes a snapshot before it replaces the log with an empty one. So if the
+ * {@link LogManifest} is lost, the snapshot shows which segments belong to the log.
  *
  * @param index index of the entry, 0 if there is no snapshot
  * @param term term of the entry, 0 if there is no snapshot
@@ -62,8 +62,8 @@ public record NewestSnapshot(long index, long term) {
     }
 
     /**
-     * Removes all segments except the last one, to free space. First removes the entries from the snapshot's index on: a log that begins after
-     * the snapshot could no longer be replaced.
+     * Removes all segments except the last one, to free space. First removes the entries from the snapshot's index on. Otherwise the
+     * remaining log could begin after the snapshot, and could then no longer be replaced.
      */
     private void dropSegments(final SegmentedLog log) {
         dropFrom(Math.max(index, log.firstIndex()), log);

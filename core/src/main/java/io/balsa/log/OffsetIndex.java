@@ -9,11 +9,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Stores the offsets of entries in one segment, about one for each {@value #STRIDE} bytes, in memory outside the heap.
  *
- * <p>The index needs 8 bytes per {@value #STRIDE} bytes of segment, which is 16 KiB for 64 MiB (0.02%), as long as the segment exists. To
- * find an entry, the log does a binary search (11 steps for 64 MiB) and then follows the frames from the offset found. A cursor verifies
- * all entries between two offsets with one checksum. After that, they are in the CPU cache.
+ * <p>As long as the segment exists, the index needs 8 bytes per {@value #STRIDE} bytes of segment. That is 16 KiB for 64 MiB (0.02%). To
+ * find an entry, the log does a binary search, with 11 steps for 64 MiB. It then follows the frames from the offset found. A cursor
+ * verifies all entries between two offsets with one checksum. After that, they are in the CPU cache.
  *
- * <p>Threading: one thread adds and truncates. Other threads may look up an entry after that thread has published its index to them.
+ * <p>Threading: one thread adds and truncates. Other threads may look up an entry after that thread has published the entry's log index to
+ * them.
  */
 final class OffsetIndex {
     /** No slot was found. */

@@ -66,7 +66,7 @@ final class OpenSegments {
         return least != null;
     }
 
-    /** Opens a file. It throws a {@link FileSystemException} if that was not possible, and has then changed nothing. */
+    /** An action that opens a file. If the file cannot be opened, the action throws a {@link FileSystemException} and changes nothing. */
     @FunctionalInterface
     interface Opening {
         void run() throws IOException;

@@ -14,15 +14,15 @@ import java.nio.file.Path;
 
 /**
  * The file {@code origin} in the data directory. It stores the committed {@link Origin} of the log, because the log may no longer contain
- * that entry.
+ * the entry with the origin.
  *
- * <p>Older releases ignore the file, and may create a new data directory around an old file. So if the file is damaged, missing or belongs
- * to another directory, it is treated as empty, and replaced by the next write.
+ * <p>Older releases ignore the file. They may leave an old file in place when they create a new data directory. So the file counts as empty
+ * if it is damaged, missing or belongs to another directory. The next write replaces it.
  *
  * <p>Threading: immutable; one thread writes. Errors: {@link IOException}.
  *
  * @param origin the origin, or {@link Origin#NONE}
- * @param isAwaited whether it was stored for a snapshot, which may never have arrived
+ * @param isAwaited whether the origin was stored at the start of a snapshot transfer; that snapshot may never have arrived
  */
 record OriginMark(Origin origin, boolean isAwaited) {
     private static final String FILE = "origin";

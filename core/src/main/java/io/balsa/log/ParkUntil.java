@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Parks the thread of an agent until there is work; it never spins.
  *
- * <p>Threading: one thread idles. Any thread may add work and then call {@link #wake}, with volatile order between the two. Work is never
- * missed if a wake-up follows it: the idle thread first marks itself as idle and then checks for work once more.
+ * <p>Threading: one thread idles. Any thread may add work with a volatile write, and then call {@link #wake}. Such work is never missed:
+ * the idle thread first marks itself as idle and then checks for work once more.
  */
 final class ParkUntil implements IdleStrategy {
     /** A parked thread checks this often whether the agent was closed. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class RangeReader {
     private final AppendBuffer tail;
 
-    /** Start and end of the last range; followers that keep up request the same places again. */
+    /** Start and end of the last range; the next range usually starts at one of them. */
     private final MapCache cache = new MapCache();
 
     private final FrameChecksum checksum = FrameChecksum.forColdBytes();

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * time.
  */
 final class RetiredSegments {
-    /** The waiting files may use the free space divided by this number. One file may always wait. */
+    /** The waiting files may use at most the free space divided by this number. One file may always wait. */
     private static final int FREE_PART = 4;
 
     private final Disk disk;
@@ -47,7 +47,7 @@ final class RetiredSegments {
      * @param next the segment that the log begins with from now on
      */
     void add(final LogSegment[] segments, final LogSegment next) {
-        // Set this before the segments are visible: the thread that takes one needs it.
+        // Set the new first segment before the old segments are visible: the thread that takes them needs it.
         first = next;
         waiting.addAll(Arrays.asList(segments));
     }

@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
 /**
- * Computes the checksums that show whether a sector has changed. It uses CRC32, and not the CRC32C of entries, for this reason: a complete
- * frame includes its own checksum, so the CRC32C of a whole frame is the same for any content ({@link io.balsa.codec.EntryFrame}). If small
- * frames fill a sector exactly, the CRC32C of the sector would not change either.
+ * Computes the checksums that show whether a sector has changed. It uses CRC32, not the CRC32C of entries. A complete frame includes its
+ * own checksum, so the CRC32C of a whole frame is the same for any content ({@link io.balsa.codec.EntryFrame}). If small frames fill a
+ * sector exactly, the CRC32C of the sector would also be the same for any content.
  *
  * <p>Threading: one owner at a time.
  */

@@ -15,20 +15,20 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates segment files in advance, so that later writes need no disk space and change no metadata. It reuses the file of an old segment if
- * there is one, see {@link StaleSectors}. Otherwise, it creates a file and fills it with zeroes.
+ * Creates segment files in advance, so that later writes need no disk space and change no metadata. The allocator reuses the file of an old
+ * segment if there is one, see {@link StaleSectors}. Otherwise, it creates a file and fills it with zeroes.
  *
- * <p>The next file, the spare, is prepared in steps, at twice the rate of new entries. So it is ready when the active segment is half full,
- * and the change to the next segment needs no system call. Steps are short, so that the disk is soon free for a sync. They get longer if
- * the log grows faster. An unfinished spare has a temporary file name, or still has the name of the old segment.
+ * <p>The next file, the spare, is prepared in steps: two bytes of the spare for each byte of new entries. So it is ready when the active
+ * segment is half full, and the change to the next segment needs no system call. Steps are short, so that the disk is soon free for a sync.
+ * They get longer if the log grows faster. An unfinished spare has a temporary file name, or still has the name of the old segment.
  *
- * <p>If the spare cannot be created, the allocator tries again later, whatever the reason: a full disk, a quota or too many open files. No
+ * <p>If the spare cannot be created, the allocator tries again later. The cause may be a full disk, a quota or too many open files. No
  * entry depends on the spare yet, and the log keeps working until it needs the spare. Only a failed sync stops the log, and only if the
  * cause is not a full disk.
  *
- * <p>Entries that are appended together go into the same segment. This is a single entry, or all entries of a message. The caller first
- * checks that there is room for them. If they are longer than a segment, this segment and all later ones become longer. A spare that is too
- * short is replaced by a rename, so the file named by the manifest always exists.
+ * <p>Entries that are appended together go into the same segment. Such a group is a single entry, or all entries of a message. The caller
+ * first checks that there is room for them. If the group is longer than a segment, the next segment and all later ones become longer. A
+ * spare that is too short is replaced by a rename, so the file named by the manifest always exists.
  *
  * <p>Threading: safe for all threads. The {@link SegmentAgent} calls {@link #step}, and the appender calls the other methods.
  */
@@ -37,7 +37,7 @@ final class SegmentAllocator {
     private static final int LEAST_STEP_BYTES = 2 * StaleSectors.BYTES_PER_PAGE;
     /** Largest step. It equals the largest sync with the default settings, so that the spare is ready in time even under full load. */
     private static final int MOST_STEP_BYTES = LogConfig.DEFAULT_BUFFER_BYTES;
-    /** Number of steps to skip after a failure: some seconds if idle, a fraction of a second under load. */
+    /** Number of steps to skip after a failure. They take some seconds on an idle node, and a fraction of a second under load. */
     private static final int STEPS_BEFORE_RETRY = 32;
 
     private final Disk disk;
@@ -107,8 +107,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Does one step to prepare the spare, if necessary. If free space is short, it first deletes the files that wait to be reused. The log
-     * may need this space to overwrite files on a copy-on-write file system, or a snapshot may need it.
+     * Does one step to prepare the spare, if necessary. If free space is short, it first deletes the files that wait to be reused. A
+     * snapshot may need their space. On a copy-on-write file system, the log may also need it to overwrite files.
      *
      * @param usedBytes used bytes of the active segment
      * @return whether a step was done
@@ -141,8 +141,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Returns whether another file may be created: only the last file may be without a header. The calling thread cannot know this itself.
-     * The log may have moved to another segment since the thread last checked.
+     * Returns whether another file may be created: only the last file may be without a header. The caller cannot check this in advance,
+     * because the log may move to another segment at any time.
      */
     private boolean isNextAllowed() {
         final LogSegment last = taken;
@@ -178,12 +178,12 @@ final class SegmentAllocator {
         final int needed = SegmentLayout.fileLength(frameBytes);
         if (needed > segmentBytes) {
             if (isKeptFromCut && unfinished != null) {
-                // This file may be the only room for the next election, and the disk may have no space for a longer
-                // file.
+                // Finish the kept file first. The disk may have no space for a longer file, and the first entry of the
+                // next leader needs room.
                 refusal = null;
                 laySpare();
             }
-            // A reused file in preparation has the old length.
+            // Discard a file that is being prepared: a reused file would keep its old length.
             discardUnfinished();
             usualBytes = Math.max(usualBytes, needed);
             segmentBytes = usualBytes;
@@ -276,9 +276,9 @@ final class SegmentAllocator {
     }
 
     /**
-     * Deletes a file, or uses it for the next spare if it is the longest so far. The log has already promised room for the entries that
-     * replace the removed ones, in the active segment or in the spare. If the disk is full, another program could use the space of a deleted
-     * file first. The spare gets the length of the file, and is filled with zeroes as usual.
+     * Deletes a file that a cut has removed, but keeps the longest file for the next spare. The log has already promised room for the
+     * entries that replace the removed ones. If the disk is full, another program could take the space of a deleted file, and that room
+     * would be lost. The spare gets the length of the file, and is filled with zeroes as usual.
      */
     private void remove(final Path file, final int capacity) throws IOException {
         if (unfinished != null && capacity <= segmentBytes) {
@@ -309,8 +309,9 @@ final class SegmentAllocator {
     }
 
     /**
-     * Durably changes the start index of an empty log that has one segment, and keeps its file. The segment loses its header first, because
-     * the header names the old start. Only the last file may have no header, so later files are removed first.
+     * Durably changes the start index of an empty log that has one segment, and keeps its file. The header of the segment is cleared before
+     * the manifest changes, because the header contains the old start. Only the last file may have no header, so later files are removed
+     * first.
      */
     synchronized void restart(final LogSegment only, final long index, final long term) throws IOException {
         cut(only.sequence(), only.firstIndex() - 1, new LogSegment[0]);
@@ -428,8 +429,7 @@ final class SegmentAllocator {
             made = new LogSegment(open, identity, nextSequence, new SegmentFile(disk, path, capacity));
             disk.rename(file.path(), path);
         } catch (final OutOfMemoryError e) {
-            // This is only thrown for the limit of direct memory, which the state machine may have used up. The heap is
-            // not affected.
+            // Only the direct memory is used up, perhaps by the state machine. The heap is not affected.
             refused(new IOException(e));
             return;
         } catch (final IOException e) {
@@ -481,8 +481,7 @@ final class SegmentAllocator {
                 file.close();
                 disk.delete(file.path());
             } catch (final IOException e) {
-                // The file has the name of an unfinished file or the number of an old segment, so the next start or
-                // attempt deletes it.
+                // The name of the file marks it as unfinished or old, so the next start or attempt deletes it.
                 return;
             }
         }

@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  * Reads entries from the mapped segments, in order.
  *
  * <p>An entry may be committed before this node has written it to its file; the cursor then writes it first. The current segment is pinned.
- * So its memory stays valid even if the segment is compacted away, or if other segments are opened.
+ * So its memory stays valid even if a compaction removes the segment, or if other segments are opened.
  *
  * <p>A cursor of the appender reads an entry from the {@link AppendBuffer} as long as it is there. Those bytes were verified when they were
- * appended, are probably in the processor's cache, and cause no page fault. If the file is damaged there, the next reader of the file notices.
+ * appended, are probably in the processor's cache, and cause no page fault. Damage to the entry in the file is noticed only by the next
+ * reader of the file.
  *
  * <p>Threading: one owner.
  */
@@ -120,8 +121,8 @@ final class SegmentCursor implements LogCursor {
     }
 
     /**
-     * Verifies the next entry together with the following ones. If all are committed, the run ends at the next offset known to the
-     * segment's index; otherwise at the last committed entry.
+     * Verifies the next entry together with the following ones. The check ends at the next offset in the segment's index, or at the last
+     * committed entry if that comes first.
      */
     private void check(final long lastIndex) {
         if (nextIndex > knownIndex || nextOffset >= knownEnd) {
@@ -161,8 +162,8 @@ final class SegmentCursor implements LogCursor {
     }
 
     /**
-     * The first entries of a segment are written only after its header is durable, which is the task of the sync. So this method returns
-     * false until then, and the caller tries again later.
+     * Returns false while the header of the next entry's segment is not durable. The entries of a segment are written only after a sync has
+     * made its header durable. The caller tries again later.
      */
     @Override
     public boolean tryNext(final long lastIndex) {
@@ -203,7 +204,8 @@ final class SegmentCursor implements LogCursor {
         }
         segment = found;
         buffer = found.buffer();
-        // Only the start of a segment may allocate, even if the first entries are read from the append buffer.
+        // Allocate now: the cursor may allocate only at the start of a segment. The first checksum may come much later,
+        // if the first entries are read from the append buffer.
         checksum.prepare(buffer);
         if (found.lastIndex() == LogSegment.OPEN) {
             // The search for the entry reads the mapping, so write the waiting frames first.

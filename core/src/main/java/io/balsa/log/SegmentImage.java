@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Reads whole segments into memory, one after another. Sectors that were never written are returned as zeroes.
  *
  * <p>A reused file still holds sectors of an earlier segment. This class sets these sectors to zero, so that no other class needs to know
- * about {@link StaleSectors}. It does so only after the last entry. A complete entry is valid, even if one of its sectors happens to equal
- * the old one.
+ * about {@link StaleSectors}. It clears only sectors after the last entry. A complete entry is valid, even if one of its sectors equals the
+ * old content by chance.
  *
  * <p>The class reads the file instead of mapping it. For a single pass over a log, page faults cost several times as much as reads and
  * checksums together. And if the disk fails, a read throws an exception, while access to a mapping crashes the process.
@@ -89,7 +89,7 @@ final class SegmentImage implements AutoCloseable {
         return buffer.capacity() < file.capacity();
     }
 
-    /** Sets all sectors from an offset on to zero if they were never written. The offset is the end of the entries. */
+    /** Clears the sectors after an offset that still have their old content. The offset is the end of the entries. */
     void zeroStale(final int from) {
         if (!isReused()) {
             return;

@@ -51,7 +51,7 @@ final class SegmentLayout {
         return BitUtil.align(offset, PAGE_LENGTH);
     }
 
-    /** Returns the shortest file length with room for this many bytes of frames, even after the file is reused. */
+    /** Returns the shortest file length with room for this many bytes of frames, plus the checksums of a reused file. */
     static int fileLength(final int frameBytes) {
         int length = pageEnd(FRAMES_OFFSET + frameBytes);
         while (StaleSectors.capacity(length) - FRAMES_OFFSET < frameBytes) {

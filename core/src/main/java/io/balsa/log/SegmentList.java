@@ -55,8 +55,8 @@ final class SegmentList {
     }
 
     /**
-     * Returns the first index of the longest run of segments that ends with the segment of {@code untilIndex} and fits {@code bytes}. The
-     * run has at least one segment.
+     * Goes back from the segment of {@code untilIndex} as long as the segments fit into {@code bytes}. Returns the first index of the
+     * oldest segment that fits. The segment of {@code untilIndex} always counts as fitting.
      */
     long firstIndexWithin(final long bytes, final long untilIndex) {
         final LogSegment[] current = segments;
@@ -69,7 +69,7 @@ final class SegmentList {
         return current[first].firstIndex();
     }
 
-    /** Returns the length of the files whose entries are all up to an index, in bytes. */
+    /** Returns the total length of the files that contain only entries up to an index, in bytes. */
     long bytesUntil(final long index) {
         long bytes = 0;
         for (final LogSegment segment : segments) {

@@ -58,8 +58,8 @@ final class SegmentScan {
     }
 
     /**
-     * Returns whether the entries are followed by a complete entry with the wrong index or term, which is damage. If a complete entry with
-     * the right index and term appears once the unwritten sectors are zero, it is a torn write.
+     * Returns whether the entries are followed by a complete entry with the wrong index or term, which is damage. An entry with the right
+     * index and term may become complete when the unwritten sectors are set to zero. That entry counts as a torn write.
      */
     boolean endsBeforeAnother() {
         return isFrame(end) && !follows();
@@ -74,7 +74,7 @@ final class SegmentScan {
      * Returns whether a complete frame begins at an offset, with an index in the given range.
      *
      * <p>The range makes this check fast enough for every offset of a large segment. With only a lower limit, half of all offsets in random
-     * bytes would need a checksum, which would take hours.
+     * data would pass and need a checksum. That would take hours.
      */
     boolean isFrameOf(final long leastIndex, final long mostIndex, final int at) {
         return canBeEntry(buffer, at, leastIndex, mostIndex) && isFrame(at);

@@ -55,7 +55,7 @@ public final class SegmentedLog implements LogStore {
     /** Created once, so that cutting allocates nothing: a follower may have to remove entries often. */
     private final Change truncation = this::truncate;
 
-    /** Stored with release after the entry is published. So a sync covers at least the entries up to the value that it has read. */
+    /** Stored with release after the entry is published. So a sync covers at least the entries up to the index that it reads here. */
     private long lastIndex;
 
     private long lastTerm;
@@ -266,7 +266,7 @@ public final class SegmentedLog implements LogStore {
         void make(long index) throws IOException;
     }
 
-    /** Changes the log exclusively. No thread may sync meanwhile, or write waiting entries to a file that is cut or removed. */
+    /** Changes the log exclusively. Meanwhile, no thread may sync, or write waiting entries to a file that is cut or removed. */
     private void alone(final String action, final long index, final Change change) {
         final long stamp = forceLock.writeLock();
         try {
@@ -286,7 +286,7 @@ public final class SegmentedLog implements LogStore {
         if (segment == tail.segment() && tail.truncate(tail.offsetOf(fromIndex))) {
             return;
         }
-        // The entry begins in the file, and so do all earlier ones.
+        // The entry and all earlier entries begin in the file.
         segment.pin();
         final int offset = segment.offsetOf(fromIndex, segment.buffer(), segment.capacity());
         cutWritten(segment, new SuffixCut(fromIndex, offset));
@@ -342,9 +342,7 @@ public final class SegmentedLog implements LogStore {
         });
     }
 
-    /**
-     * Like {@link #reset}, but keeps the only file of an empty log and so needs no disk space. After a crash, the log may still begin earlier.
-     */
+    /** Like {@link #reset}, but keeps the only file of an empty log and so needs no disk space. After a crash, the old start may remain. */
     void restart(final long index, final long term) {
         alone("restart", index, baseIndex -> {
             allocator.restart(segments.last(), baseIndex, term);

@@ -34,7 +34,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one owner at a time.
  */
 final class StaleSectors {
-    /** Number of file bytes whose checksums fill one page, so that no write needs to read the page first. */
+    /** Number of file bytes whose checksums fill one page. Checksums are written in whole pages, so the kernel need not read them first. */
     static final int BYTES_PER_PAGE = SegmentLayout.PAGE_LENGTH / Integer.BYTES * SegmentLayout.SECTOR_LENGTH;
 
     /** Byte order of the checksums. */
@@ -102,7 +102,7 @@ final class StaleSectors {
                 // The content is no longer needed: the caller creates a new file instead.
                 return false;
             }
-            // Let other threads run first, such as one whose sync has just ended: this work is not urgent.
+            // This work is not urgent. Let other threads run first, such as a thread whose sync has just ended.
             Thread.yield();
             for (int offset = 0; offset < length; offset += SegmentLayout.SECTOR_LENGTH) {
                 page.putInt(slot, checksum.compute(sectorBytes, offset), BYTE_ORDER);

@@ -43,8 +43,8 @@ record SuffixCut(long fromIndex, int fromOffset) {
     }
 
     /**
-     * Overwrites the removed bytes with zeroes, and then clears the record of the cut. This is the rest of step 2, after later segments
-     * were deleted, and step 3.
+     * Overwrites the removed bytes with zeroes, and then clears the record of the cut. This completes steps 2 and 3. The later segments
+     * must already be deleted.
      *
      * @param until end of the bytes that may differ from zero, exclusive
      */

@@ -7,19 +7,19 @@ package io.balsa.log;
 public enum SyncPolicy {
     /**
      * An entry counts as stored after the disk has confirmed a sync. One sync covers all entries that were appended during the previous
-     * one.
+     * sync.
      *
-     * <p>After a power cut of one or all nodes, every acknowledged entry still exists, if the disk keeps what it has confirmed. The node
-     * restarts without help.
+     * <p>Every acknowledged entry survives a power cut of one or all nodes. The disk must keep what it has confirmed. The node restarts
+     * without help.
      */
     EVERY_BATCH,
     /**
      * An entry counts as stored after it was written to the operating system.
      *
      * <p>If only the process crashes, every acknowledged entry still exists. After a power cut, the newest entries may be lost, and the
-     * restarted node does not know that it acknowledged them. If this node then votes, entries acknowledged by a majority can be lost, even
-     * if the other nodes kept their power. So after a power cut, replace the node, or restart all nodes from a backup. Use this policy only
-     * for caches and tests.
+     * restarted node does not know that it acknowledged them. If this node then votes, the cluster can lose committed entries, even if the
+     * other nodes kept their power. So after a power cut, replace the node, or restart all nodes from a backup. Use this policy only for
+     * caches and tests.
      */
     NEVER
 }

@@ -4,7 +4,7 @@ package io.balsa.log;
 @FunctionalInterface
 public interface TermRunConsumer {
     /**
-     * The entries from {@code firstIndex} up to the next run have {@code term}.
+     * Receives a run: the entries from {@code firstIndex} up to the next run have {@code term}.
      *
      * @param firstIndex higher in each call
      * @param term higher in each call

@@ -26,8 +26,8 @@ import java.nio.file.Path;
  * the new record or the previous one. After a complete write, both slots are equal, so later damage to one slot loses nothing. The owner
  * defines the content of the record, and which of two records is newer.
  *
- * <p>A slot that could not be read is written as a whole page. For slot 1, this also sets the {@link #word} to zero. To write only part of
- * a page, the kernel would read the rest first, and that would fail again. So read both slots before the first write.
+ * <p>A slot that could not be read is written as a whole page. For slot 1, this also sets the {@link #word} to zero. For a write of less
+ * than a page, the kernel would first read the page, and that read would fail again. So read both slots before the first write.
  *
  * <p>Threading: one caller at a time, plus one thread that syncs. Errors: {@link IOException} with the name of the file.
  */

@@ -18,28 +18,31 @@
  * <h2>Both ends of the log</h2>
  *
  * <p>The log grows at the end of the active segment, through an {@link io.balsa.log.AppendBuffer}. A {@link io.balsa.log.SuffixCut} removes
- * entries at the end. Entries at the start are removed in whole segments. The appender stops using them at once. The segment agent first
- * updates the {@link io.balsa.log.LogManifest}, and then reuses or deletes the files, one step at a time. After a snapshot is installed, a
- * single durable write of the manifest replaces the log. It names a new, empty segment as the first one. If the manifest is lost, the
- * newest snapshot shows which segments belong to the log ({@link io.balsa.log.NewestSnapshot}).
+ * entries at the end. Entries at the start are removed in whole segments. The <em>appender</em>, which is the thread that appends entries,
+ * stops using these segments at once. The segment agent first updates the {@link io.balsa.log.LogManifest}, and then reuses or deletes the
+ * files, one step at a time. After a snapshot is installed, a single durable write of the manifest replaces the log. The manifest then
+ * names a new, empty segment as the first one. If the manifest is lost, the newest snapshot shows which segments belong to the log
+ * ({@link io.balsa.log.NewestSnapshot}).
  *
- * <p>A new file is expensive, because it must first be filled with zeroes. These zeroes show recovery which sectors were never written. So
- * the log reuses old files as they are, and instead stores checksums of their old sectors ({@link io.balsa.log.StaleSectors}), one byte for
- * each 128 bytes. {@link io.balsa.log.SegmentImage} then returns those sectors as zeroes. An old entry cannot be mistaken for a new one,
- * because its index is lower than all new ones. Other readers stop at the end of the written entries.
+ * <p>A new file is expensive, because it must first be filled with zeroes. These zeroes show recovery which sectors were never written. To
+ * avoid this cost, the log reuses old files without clearing them. It stores checksums of their old sectors instead
+ * ({@link io.balsa.log.StaleSectors}), which need one byte for each 128 bytes. For recovery, {@link io.balsa.log.SegmentImage} returns each
+ * unchanged sector as zeroes. An old entry cannot be mistaken for a new entry, because its index is too low. Other readers stop at the end
+ * of the written entries.
  *
  * <p>Segments have the configured size. A segment is longer if a single message or entry needs more room. This can happen because other
- * nodes may have different settings. If the next segment cannot be created, for example because the disk is full, the log tries again
- * later. It rejects entries only when the active segment is full.
+ * nodes may have different settings. If the next segment cannot be created, the log tries again later. A typical cause is a full disk. The
+ * log rejects entries only when the active segment is full.
  *
  * <h2>Two syncs at a time</h2>
  *
- * <p>A disk can accept the data of one sync while it completes another. So {@link io.balsa.log.LogSyncAgent} may have two threads. The sync
- * that started later covers everything that the earlier one does, so its success answers the requests of both.
+ * <p>A disk can accept the data of one sync while it completes another. So {@link io.balsa.log.LogSyncAgent} may have two threads. The
+ * later sync covers everything that the earlier sync covers. So when the later sync succeeds, the requests of both are complete.
  *
  * <p>Each of the two threads needs its own file descriptor ({@link io.balsa.disk.TwoDescriptorFile}), opened before the first write. Linux
- * reports a write error only once to each descriptor. With a shared descriptor, the first sync to end would get the error, and the other
- * one would report lost bytes as durable. After a failure, no request is answered any more, whatever the other sync reports.
+ * reports a write error only once to each descriptor. With a shared descriptor, only the sync that ends first would get the error. The
+ * other sync would report lost bytes as durable. After a sync has failed, no further request is reported as durable, even if the other sync
+ * succeeds.
  *
  * <p>The order of writes is the same as with one thread. The hard state is synced before the log, by one thread at a time. The header of a
  * segment is written after the entries of the previous one are durable. A cut waits for both syncs.
@@ -61,19 +64,21 @@
  *                    manifest; then delete files that do not belong to the log
  * </pre>
  *
- * <p>Recovery writes such entries again because of failed syncs. After a failed sync, the page cache of Linux may hold bytes that are
- * marked as saved, but are not on the disk. The next process would read them, and a sync alone would not write them.
+ * <p>Recovery writes the entries after the manifest's durable index again, because their sync may have failed. After a failed sync, the
+ * page cache of Linux may hold bytes that are marked as saved, but are not on the disk. The next process would read them, and a sync alone
+ * would not write them.
  *
  * <p>The manifest is updated after each sync, before the sync is reported. The update is a single store into memory that is shared with the
- * page cache ({@link io.balsa.disk.DiskWord}). A write call would delay the next sync, and another sync would double the cost.
+ * page cache ({@link io.balsa.disk.DiskWord}). A write call for the manifest would delay the next sync. A sync of the manifest would double
+ * the cost.
  *
  * <h2>How bytes reach the disk</h2>
  *
- * <p>The log writes with {@code pwrite} into the page cache and syncs with {@code fdatasync}, over zeroes that were written before. The
- * benchmark {@code WriteWayBenchmark} compares this with two alternatives:
+ * <p>The log writes with {@code pwrite} into the page cache, and syncs with {@code fdatasync}. It only overwrites parts of a file that were
+ * written before. The benchmark {@code WriteWayBenchmark} compares this method with two alternatives:
  *
  * <ul>
- *   <li>A mapping with {@code msync} is much slower, and a full or broken disk shows only later, as an {@code InternalError}.
+ *   <li>A mapping with {@code msync} is much slower. It also reports a full or broken disk only later, as an {@code InternalError}.
  *   <li>Direct writes are slightly faster for small syncs, but not for larger ones. They write the last block again with every batch. They
  *       also bypass the page cache, from which the node sends entries to followers and applies commands.
  * </ul>
@@ -81,21 +86,21 @@
  * <h2>What recovery can and cannot detect</h2>
  *
  * <ul>
- *   <li>If only the process has ended, the durable index in the manifest is exact. Every entry up to that index must be valid; otherwise
- *       the node does not start. Invalid bytes after that index were never acknowledged.
+ *   <li>If the process has ended but the machine kept running, the durable index in the manifest is exact. Every entry up to that index
+ *       must be valid; otherwise the node does not start. Invalid bytes after that index were never acknowledged.
  *   <li>After a power cut, the manifest is at most a second old. The same rule applies up to its durable index. After that index, valid
- *       entries are kept. The first invalid entry is removed if it is the last one or a piece of it is missing
+ *       entries are kept. The first invalid entry is removed if no valid entry follows it, or if a piece of it was never written
  *       ({@link io.balsa.log.TornTail}). Otherwise, the node does not start.
- *   <li>So for entries of the last second before a power cut, recovery cannot always distinguish damage from a torn write. If such an entry
- *       is damaged, it counts as torn if it is the last one or has a piece of zeroes. In a reused file, it also counts as torn if one of
- *       its sectors equals the old content. The node reports what it removed ({@link io.balsa.log.CutTail}).
- *   <li>A payload may itself contain a valid log entry. Recovery mistakes such an old payload for the next entry if it has exactly the next
- *       index and term, and lies exactly at the place of a torn write. This can only affect applications that store entries of such a log
- *       as commands.
+ *   <li>So for entries of the last second before a power cut, recovery cannot always distinguish damage from a torn write. A damaged entry
+ *       of that second counts as torn if it is the last entry, or if a piece of it contains only zeroes. In a reused file, it also counts
+ *       as torn if one of its sectors equals the old content. The node reports what it removed ({@link io.balsa.log.CutTail}).
+ *   <li>A payload may itself contain a valid log entry. In a reused file, recovery could mistake such an old payload for the next entry.
+ *       For that, the payload must have the next index and term, and lie exactly at the place of a torn write. This can only affect
+ *       applications whose commands contain entries of a Balsa log.
  *   <li>If a disk confirms a sync but loses the data, recovery notices it only if the manifest survived.
  * </ul>
  *
- * <p>Recovery verifies every byte of every entry at each start. With checkpoints it could skip some, but then damage would remain
+ * <p>Recovery verifies every byte of every entry at each start. With checkpoints it could skip some entries, but then damage would remain
  * undetected until the entry is read.
  */
 @NullMarked
