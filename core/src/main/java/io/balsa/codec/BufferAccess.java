@@ -13,8 +13,8 @@ public final class BufferAccess {
     private BufferAccess() {}
 
     /**
-     * Creates a buffer. Nodes and clients call this method first. If the flag is missing, the user then gets a message that names it,
-     * instead of an error about internal classes of the JDK.
+     * Creates a buffer as a test. Nodes and clients call this method first. If the flag is missing, the user then gets a message that names
+     * the flag. Otherwise the error would only name internal classes of the JDK.
      *
      * @throws IllegalStateException if the JVM was started without the flag; the message names it
      */

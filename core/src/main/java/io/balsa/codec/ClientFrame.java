@@ -20,7 +20,7 @@ public final class ClientFrame {
     public static final int MIN_LENGTH = HEAD_LENGTH;
     /** Longest text in a message, in bytes; longer texts are cut. */
     public static final int MAX_TEXT_LENGTH = 4096;
-    /** Longest credentials of a client in a request to administer the cluster, in bytes. */
+    /** Maximum length of a client's credentials in an administration request, in bytes. */
     public static final int MAX_CREDENTIALS_LENGTH = 1024;
     /** Enough room for any message except commands, queries and replies. */
     public static final int MAX_CONTROL_LENGTH =

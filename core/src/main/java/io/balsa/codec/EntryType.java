@@ -17,13 +17,13 @@ public final class EntryType {
     /** Closes a client session. */
     public static final int SESSION_CLOSE = 5;
     /**
-     * Activates a newer command version. The leader writes this entry only when every member can apply that version. A node of the first
-     * release stops at this entry, as at every unknown type, so it never misinterprets the commands after it.
+     * Activates a newer command version. The leader writes this entry only when every member can apply that version. A node of Balsa's
+     * first release does not know this type, and stops at this entry. So it never misinterprets the later commands.
      */
     public static final int VERSION = 6;
     /**
      * Advances the clock of the cluster, so timers may expire. The leader writes this entry only for state machines that use the clock. A
-     * node of the first release stops at this entry.
+     * node of Balsa's first release stops at this entry.
      */
     public static final int TIME = 7;
 

@@ -14,8 +14,8 @@ import org.agrona.MutableDirectBuffer;
  *   +--------------+--------------+---------+-----------+--------------+---------+---
  * </pre>
  *
- * <p>All fields are little endian. The answer covers all events up to the last number. If one of these events is missing in the answer, the
- * node no longer has it.
+ * <p>All fields are little endian. The answer covers all events up to the number in its first field. If one of these events is missing in
+ * the answer, the node no longer has it.
  *
  * <p>Threading: stateless.
  */

@@ -16,8 +16,8 @@ public final class FrameChecksum {
     private static final ByteBuffer NONE = ByteBuffer.allocateDirect(0);
 
     /**
-     * For longer ranges, the JDK reads from three positions at once, which are 640 or 2,048 bytes apart. The processor then prefetches
-     * little memory. Pieces of this length are therefore faster if the bytes are not in the cache.
+     * Bytes that are not in the cache are faster to check in pieces of this length. For longer ranges, the JDK reads from three positions
+     * at once, which are 640 or 2,048 bytes apart. The processor then prefetches little memory.
      */
     private static final int COLD_PIECE_LENGTH = 1536;
 

@@ -24,7 +24,7 @@ import org.agrona.MutableDirectBuffer;
  *   +--------------------+------------+------------+------------+--------+-----------+--------+-- ...
  * </pre>
  *
- * <p>The changes of {@link MembershipChange#twoZones} are a {@code ZoneRuleEntry} instead. A node of the first release stops at such an
+ * <p>The changes of {@link MembershipChange#twoZones} are a {@code ZoneRuleEntry} instead. A node of Balsa's first release stops at such an
  * entry.
  *
  * <p>Threading: one thread at a time. Ownership: buffers are borrowed for the call.

@@ -6,14 +6,14 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a {@code SessionOpenEntry} that entries of the first release do not have. These are the limit for responses, at the end of
- * the block, and the owner of the session, after the block. A session without an owner has no bytes after the block.
+ * Two parts of a {@code SessionOpenEntry} that Balsa's first release did not write. The limit for the size of responses is at the end of
+ * the block. The owner of the session follows the block. A session without an owner has no bytes after the block.
  *
  * <pre>
  *   | message header | block ... maxResponseBytes | length, 1 byte | owner, UTF-8 ... |
  * </pre>
  *
- * <p>Nodes of the first release ignore both, and use their own limit. So a limit may take effect immediately only if all members
+ * <p>Nodes of the first release ignore both parts, and use their own limit. So a limit may take effect immediately only if all members
  * support it. A {@link #conditional} limit takes effect only if the log already has a limit.
  *
  * <p>Threading: stateless.

@@ -8,8 +8,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Encodes and decodes the payload of a {@link EntryType#NO_OP} entry. It is the origin of the log as a {@code TermStartEntry} of the entry
- * schema, or two stamps, or empty.
+ * Encodes and decodes the payload of a {@link EntryType#NO_OP} entry. The payload is empty, or contains two stamps, or contains the origin
+ * of the log. The origin is a random number that identifies the log, encoded as a {@code TermStartEntry} of the entry schema.
  *
  * <pre>
  *   0        2                4
@@ -18,8 +18,8 @@ import org.agrona.MutableDirectBuffer;
  *   +--------+----------------+
  * </pre>
  *
- * <p>The <em>stamp</em> is a random number of the leader's process. The previous stamp is that of the term before, in this leader's log.
- * Both fit into the padding of an empty frame, so a node with a full disk still accepts the entry.
+ * <p>The <em>stamp</em> is a random number that identifies the leader's process. The previous stamp is the stamp of the previous term in
+ * this leader's log. Both stamps fit into the padding of an empty frame, so a node with a full disk still accepts the entry.
  *
  * <p>Threading: stateless. Allocates memory only for an origin. Ownership: buffers are borrowed for the call.
  */

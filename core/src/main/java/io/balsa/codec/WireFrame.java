@@ -17,7 +17,7 @@ import org.agrona.MutableDirectBuffer;
  * </pre>
  *
  * <p>All fields are little endian. {@code length} is the length of the whole message in bytes. The checksum covers everything after it,
- * except the entry frames at the end of an append request. These have their own checksums, because replication does not touch their bytes.
+ * except the entry frames at the end of an append request. The frames have their own checksums, and replication sends them unchanged.
  *
  * <p>Threading: stateless. Ownership: the caller keeps its buffers.
  */

@@ -6,7 +6,8 @@
  * {@link io.balsa.codec.StoredRecord}.
  *
  * <p>All other layouts are SBE. The schemas in {@code src/main/sbe} document the protocols, and the build generates the classes of the
- * {@code sbe} packages from them. There is one exception: {@code io.balsa.kv} defines the requests of the key-value store itself.
+ * {@code sbe} packages from them. There is one exception: {@code io.balsa.kv} defines its own layouts for the requests of the key-value
+ * store.
  */
 @NullMarked
 package io.balsa.codec;

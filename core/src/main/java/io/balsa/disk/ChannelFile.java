@@ -31,8 +31,8 @@ final class ChannelFile implements DiskFile {
     private final FileChannel channel;
 
     /**
-     * A separate view for this file. It is created once, because the next segment is prepared while commands are processed, and that must
-     * not allocate memory.
+     * This file's own view of the zeroes. It is created only once, because filling the next segment must not allocate memory while commands
+     * are processed.
      */
     private final ByteBuffer zeroes = ZEROES.duplicate();
 

@@ -26,8 +26,8 @@ public final class Damage {
     }
 
     /**
-     * Returns the exception for bytes that the disk cannot read. If the file was closed during the read, for example because the thread was
-     * interrupted, nothing is damaged.
+     * Returns the exception for bytes that the disk cannot read. The exception reports no damage if the file was closed during the read,
+     * for example by an interrupt.
      *
      * @param e error that names file and offset
      */
@@ -47,8 +47,8 @@ public final class Damage {
 
     /**
      * Returns what the operator can do. Only the log can be repaired: {@code scripts/log} removes the damaged entries, and the node gets
-     * them again from other members. No other member knows the vote of this node. The content of a snapshot is no longer in the log, unless
-     * an older snapshot still exists.
+     * them again from other members. The hard state cannot be repaired, because no other member knows the vote of this node. A damaged
+     * snapshot can only be replaced by another snapshot and the log after it.
      */
     private static String wayOut(final Path file) {
         final Path parent = file.toAbsolutePath().getParent();

@@ -72,8 +72,8 @@ public interface Disk {
      * Deletes a large file in small steps, so that syncs of other files do not wait long. Fails if the file does not exist.
      *
      * <p>The name is removed first and durably, so a process that opens the file finds either the whole file or no file. A process that
-     * already has the file open sees it become shorter, unless it used {@link #openToKeep}. If the file already had other names before this
-     * call, for example in a backup with hard links, the content stays complete under those names.
+     * already has the file open sees it become shorter, unless it used {@link #openToKeep}. The file may already have other names, for
+     * example hard links in a backup. The content then stays complete under those names.
      */
     default void deleteInPieces(final Path file) throws IOException {
         delete(file);

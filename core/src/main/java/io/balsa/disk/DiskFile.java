@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * <p>Threading: safe for all threads. {@link #force} covers all writes that returned before it started. Ownership: buffers are borrowed for
  * the call. Reads, writes and syncs allocate no memory if the buffer is direct.
  *
- * <p>If a thread is interrupted during a call, Java closes the file for all threads. So threads that use files of the log are never
+ * <p>If a thread is interrupted during a call, Java closes the file for all threads. So threads that use files of the log must never be
  * interrupted.
  *
  * <p>Errors: an {@link IOException} that names the file. After a failed write or sync, the content on the device is unknown. Another sync
@@ -35,7 +35,7 @@ public interface DiskFile extends AutoCloseable {
 
     /**
      * Writes zeroes and allocates disk space for them. On most file systems, later writes to these bytes then cannot fail because of a full
-     * disk. They also do not change the metadata of the file.
+     * disk. Those writes also do not change the metadata of the file.
      *
      * @param position offset of the first byte, at least 0
      * @param length number of bytes, at least 0

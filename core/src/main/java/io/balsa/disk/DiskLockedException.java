@@ -20,9 +20,9 @@ public final class DiskLockedException extends IOException {
         return holder;
     }
 
-    /** Returns how to release the lock, if its holder wrote the id of its process. */
+    /** Returns advice for the user on how to release the lock. Assumes that the holder is a process id. */
     public String advice() {
-        // A process in another container can have the same id.
+        // The text says "probably", because a process in another container can have the same id.
         return holder.equals(Long.toString(ProcessHandle.current().pid()))
                 ? "this is probably another node of this program: close it first,"
                 : "stop that process";

@@ -38,8 +38,8 @@ public final class FileDisk implements Disk {
     private static final Set<String> COPYING_FILE_SYSTEMS = Set.of("btrfs", "zfs", "bcachefs");
 
     /**
-     * Position of the next shared lock. Each reader that protects a file locks a different byte, because Java does not let a process hold
-     * two locks on the same byte, not even shared ones. The locked byte does not have to exist.
+     * Position of the next shared lock. Each reader that protects a file locks a different byte. Java does not let a process hold two locks
+     * on the same byte, not even shared ones. The locked byte does not have to exist.
      */
     private static final AtomicLong NEXT_KEPT = new AtomicLong();
 
@@ -148,7 +148,7 @@ public final class FileDisk implements Disk {
 
     /**
      * Locks a part of the file until the channel is closed. Returns false if another lock prevents it. If the file system does not support
-     * locks, a shared lock counts as successful, because no process truncates files there.
+     * locks, a shared lock counts as successful. This is safe because a process truncates a file only after it got an exclusive lock.
      */
     private static boolean tryLock(
             final FileChannel channel, final long position, final long length, final boolean shared) {

@@ -1,6 +1,6 @@
 package io.balsa.disk;
 
-/** Formats numbers for file names. All have the same length, so files sorted by name are also sorted by number. */
+/** Formats numbers for file names. All numbers get the same length, so files sorted by name are also sorted by number. */
 public final class FileNumber {
     private FileNumber() {}
 

@@ -37,8 +37,8 @@ public final class RoomToOverwrite {
     }
 
     /**
-     * Sets a function that returns how long a new file may be, because other files need the rest of the space. By default, there is no limit.
-     * Any thread may call this.
+     * Limits the length of new files, because other files need the rest of the space. The function returns the limit in bytes. By default,
+     * there is no limit. Any thread may call this.
      */
     public void limitNewFiles(final LongSupplier newMostNewBytes) {
         mostNewBytes = newMostNewBytes;

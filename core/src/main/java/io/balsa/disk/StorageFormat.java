@@ -2,7 +2,7 @@ package io.balsa.disk;
 
 import java.nio.file.Path;
 
-/** The format version in every file of a data directory. An older or newer release of Balsa rejects the file instead of misreading it. */
+/** The format version in every file of a data directory. A release of Balsa rejects a file of another version instead of misreading it. */
 public final class StorageFormat {
     /** Format version that this release reads and writes, in all files. */
     public static final int VERSION = 1;

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>All fields are little endian. {@code length} is the length of header and state, without the zeroes that fill the last sector. The
- * checksum covers the length and the zeroes, too. The chunk number, from 1, and the index and term of the snapshot identify a chunk that is
- * in the wrong place.
+ * checksum covers the length and the zeroes, too. Chunks are numbered from 1. With the number, index and term, a reader detects a chunk
+ * that is in the wrong place or file.
  *
  * <p>Threading: stateless. Ownership: the caller keeps its buffers.
  */

@@ -15,7 +15,7 @@ public final class PartRequests {
     private int fromPart;
 
     /**
-     * Creates the state for a snapshot without requests so far.
+     * Creates an object that has not requested any parts yet.
      *
      * @param credit maximum number of requested parts that have not arrived yet, at least 1; should be round-trip time × bandwidth, in
      *     chunks

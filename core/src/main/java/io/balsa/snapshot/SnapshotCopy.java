@@ -115,8 +115,8 @@ public final class SnapshotCopy {
             disk.createDirectories(directory);
             disk.syncDirectory(dataDirectory);
             final SnapshotHead old = reader.head();
-            // The new log has a limit for responses from its first entry on, so no member of the new cluster uses the
-            // limit in its own settings.
+            // Always store a limit for the size of responses. All members of the new cluster then use this limit,
+            // instead of the limit in their own settings.
             final int limit = old.maxResponseBytes() == 0 ? SessionOpenPayload.FIRST_LIMIT : old.maxResponseBytes();
             final SnapshotHead head = new SnapshotHead(owner, 1, old.index(), old.term(), membership, old.chunkLength())
                     .with(limit, old.commandVersion());
@@ -138,8 +138,7 @@ public final class SnapshotCopy {
         final Path unfinished = to.resolveSibling(SnapshotNames.nameOf(to) + UNFINISHED);
         if (disk.isTaken(unfinished)) {
             // The file is not deleted here. Another process may still be writing it. That process would then rename
-            // this copy instead of
-            // its own.
+            // this copy instead of its own file.
             throw new StorageException("an unfinished copy already exists: file=" + unfinished
                     + "; delete it unless another copy to this name is still running, or choose another name");
         }
@@ -150,7 +149,7 @@ public final class SnapshotCopy {
                 made = true;
                 writeParts(reader, head, file, progress);
             }
-            // These bytes were counted already. But the caller may have other work between two chunks.
+            // Report 0 bytes, because they were counted already. The calls let the caller do other work between chunks.
             verify(disk, unfinished, bytes -> progress.accept(0));
             requireFree(disk, to);
             disk.rename(unfinished, to);

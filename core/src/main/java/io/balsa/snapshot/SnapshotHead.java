@@ -28,7 +28,7 @@ import org.agrona.DirectBuffer;
  * @param term term of that entry, from 1
  * @param membership membership at that entry
  * @param chunkLength length of all chunks in bytes; only the last chunk can be shorter
- * @param maxResponseBytes limit for responses at that entry in bytes, 0 if the log sets no limit
+ * @param maxResponseBytes limit for the size of a response at that entry, in bytes; 0 if the log sets no limit
  * @param commandVersion command version at that entry
  * @param hasState false for the snapshot of a witness, in which only this head is meaningful
  */
@@ -48,12 +48,12 @@ public record SnapshotHead(
     static final int SEALED_LENGTH = LENGTH - StoredRecord.MESSAGE_OFFSET - MessageHeaderEncoder.ENCODED_LENGTH;
 
     /**
-     * Bit in the format version for {@link Membership#needsTwoZones}. It is stored there because older releases must reject such a file.
-     * They would ignore a separate field.
+     * Bit in the format version for {@link Membership#needsTwoZones}. With this bit, older releases reject the file. They would ignore a
+     * separate field.
      */
     private static final int TWO_ZONES = 1 << 15;
 
-    /** Bit in the format version for a snapshot without state, for the same reason. */
+    /** Bit in the format version for a snapshot without state. With this bit, older releases reject the file. */
     private static final int NO_STATE = 1 << 14;
 
     /** Checks the ranges. */

@@ -116,8 +116,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         try {
             return ByteBuffer.allocateDirect(length);
         } catch (final OutOfMemoryError e) {
-            // Java throws this error even if only the limit for direct memory is reached, for example because of the
-            // state machine. The heap is then not affected.
+            // Only the direct memory is used up, perhaps by the state machine. The heap is not affected.
             throw new StorageException(
                     "too little direct memory to read a snapshot: bytes=" + length
                             + "; start Java with a higher -XX:MaxDirectMemorySize",

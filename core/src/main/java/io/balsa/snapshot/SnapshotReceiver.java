@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Builds a snapshot from parts that other nodes send, in order, and publishes it after the last part.
  *
  * <p>The caller requests a few parts at a time from a node that has the file, starting with {@link #wantedPart}. If no parts arrive, it
- * requests them again ({@link PartRequests}). All other parts are ignored. So parts may be lost, repeated or late, or come from several
- * nodes.
+ * requests them again ({@link PartRequests}). The receiver accepts only the next missing part, and ignores all others. So parts may be
+ * lost, repeated or late, or come from several nodes.
  *
  * <p>The received parts are in a file whose name contains the {@link SnapshotId}. The file is kept after a restart, and also when the
  * transfer of another snapshot starts. {@link #begin} with the same id continues after the last valid part.
@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread, which does blocking disk I/O. So it must not be the consensus thread. Ownership: buffers are borrowed for the
  * call.
  *
- * <p>Errors: after an {@link IOException}, the caller may begin the snapshot again. The received parts are deleted. This is also true for a
- * full disk, because the log needs the space more. The parts are kept only if the error was caused by a lack of memory.
+ * <p>Errors: after an {@link IOException}, the caller may begin the snapshot again. The received parts are deleted. They are deleted even
+ * if the disk is full, because space for the log is more important. The parts are kept only if the error was caused by a lack of memory.
  */
 public final class SnapshotReceiver implements AutoCloseable {
     /** The result of {@link #begin}. */
@@ -330,7 +330,7 @@ public final class SnapshotReceiver implements AutoCloseable {
      * Deletes all partial files except two: the file of the snapshot that begins now, and the longest of the others. Otherwise a node that
      * is too slow to receive any snapshot would keep a file for each one.
      *
-     * <p>The longest file is kept even if no member has its snapshot any more. So the node can try the two snapshots alternately, without
+     * <p>The longest file is kept even if no member has its snapshot any more. So the node can switch between the two snapshots without
      * losing parts.
      */
     private void keepLongestBeside(final SnapshotId beginning) throws IOException {
@@ -433,8 +433,7 @@ public final class SnapshotReceiver implements AutoCloseable {
         try {
             return ByteBuffer.allocateDirect(length);
         } catch (final OutOfMemoryError e) {
-            // Java throws this error even if only the limit for direct memory is reached, for example because of the
-            // state machine. The heap is then not affected.
+            // Only the direct memory is used up, perhaps by the state machine. The heap is not affected.
             throw new MemoryShortage(length, e);
         }
     }

@@ -54,8 +54,8 @@ public final class SnapshotStore {
     public static final long NO_LOG = Long.MAX_VALUE;
 
     /**
-     * Free space that a new snapshot must leave on a copy-on-write file system. This is less than the log keeps, so that a small snapshot
-     * can still replace a log that has no more room.
+     * Free space that a new snapshot must leave on a copy-on-write file system. The log reserves more than this. So a small snapshot can
+     * still be written when the log has no more room.
      */
     static final long LEAST_BYTES_TO_OVERWRITE = 16 << 20;
 
@@ -70,7 +70,7 @@ public final class SnapshotStore {
     private volatile List<SnapshotFile> retained = List.of();
     /** Index of the snapshot that remained after the last call of {@link #keepOnlyNewest}. */
     private volatile long sufficientIndex;
-    /** Index of the newest received snapshot that was withdrawn. Only a newer one can replace it: the log has a gap after older ones. */
+    /** Index of the newest received snapshot that was found damaged. Older snapshots cannot replace it: the log has a gap after them. */
     private long withdrawnIndex;
     /** Number of calls of {@link #discardAfter}. */
     private volatile int discardCount;
@@ -106,8 +106,8 @@ public final class SnapshotStore {
         final Path directory = dataDirectory.resolve(DIRECTORY);
         try {
             disk.createDirectories(directory);
-            // This is necessary also for existing directories. An earlier process may have ended before it synced them,
-            // and the log is compacted as soon as a snapshot has its final name.
+            // Sync existing directories, too: an earlier process may have ended before it synced them. The names of the
+            // snapshots must be durable before the log is compacted.
             disk.syncDirectory(dataDirectory);
             disk.syncDirectory(directory);
             final SnapshotStore store = new SnapshotStore(disk, directory, owner, config);
@@ -131,8 +131,7 @@ public final class SnapshotStore {
             final Path file = files.get(i);
             try (SnapshotReader reader = SnapshotReader.open(disk, file)) {
                 if (whole.isEmpty()) {
-                    // Checks the whole file. When the state machine has started to load it, it is too late to choose
-                    // another one.
+                    // Check the whole file now. During the load, it would be too late to choose another snapshot.
                     reader.verify();
                 }
                 whole.add(0, reader.file());
@@ -236,8 +235,8 @@ public final class SnapshotStore {
 
     /**
      * Returns the index up to which the log may be deleted. All kept snapshots can be used only if the log contains the entries after the
-     * oldest one. The result is 0 until the store has the configured number of snapshots, because the empty initial state counts as a
-     * snapshot. After {@link #keepOnlyNewest}, no entry before the remaining snapshot is needed.
+     * oldest one. The result is 0 until the store has the configured number of snapshots. Until then, the empty initial state counts as the
+     * oldest snapshot. After {@link #keepOnlyNewest}, no entry before the remaining snapshot is needed.
      */
     public long neededAfter() {
         return Math.max(sufficientIndex, retained.size() < config.retainedCount() ? 0 : oldestIndex());
@@ -251,8 +250,7 @@ public final class SnapshotStore {
         final List<SnapshotFile> files = retained;
         long bytes = freeBytes.getAsLong();
         if (bytes == Long.MAX_VALUE) {
-            // The free space is not known. Stay below the maximum, so that the caller can add to the result without an
-            // overflow.
+            // The free space is not known. Stay below the maximum, so that the caller's sums do not overflow.
             return bytes / 2;
         }
         for (int i = 0; i < files.size(); i++) {
@@ -371,7 +369,7 @@ public final class SnapshotStore {
 
     /**
      * Deletes all snapshots except the newest, because the disk is full. The node then no longer needs the log before that snapshot. The
-     * method first verifies the whole newest snapshot, because there will be no other to replace it.
+     * method first verifies the whole newest snapshot, because no other snapshot will be left.
      *
      * @throws StorageException if the newest snapshot cannot be read; all snapshots are then kept. If it is damaged, the node no longer uses
      *     it
@@ -447,7 +445,7 @@ public final class SnapshotStore {
             disk.syncDirectory(directory);
         } catch (final IOException e) {
             if (!replacesDamaged) {
-                // Otherwise, all files with this error would stay until a snapshot succeeds, and could fill the disk.
+                // Delete the file. Otherwise each failed attempt would leave a file, and these could fill the disk.
                 disk.delete(path);
             }
             throw e;
@@ -460,8 +458,8 @@ public final class SnapshotStore {
     }
 
     /**
-     * Keeps the newest of the given snapshots and deletes all other snapshot files, including those that could not be published or are only
-     * received in part.
+     * Keeps the newest of the given snapshots and deletes all other snapshot files. This includes files that could not be published, and
+     * partly received snapshots that are not newer.
      *
      * @param files all valid snapshots, oldest first
      */
@@ -473,8 +471,7 @@ public final class SnapshotStore {
         replaceable.removeIf(file -> isNewer(withdrawnIndex) && SnapshotNames.hasIndex(file, withdrawnIndex));
         for (final Path present : replaceable) {
             if (kept.stream().noneMatch(file -> file.path().equals(present))) {
-                // Rename first. Otherwise a backup could create a hard link to the file now, and later see it become
-                // shorter.
+                // Rename first. Otherwise a backup could create a hard link to a file that is then truncated.
                 disk.rename(present, directory.resolve(nameOf(present) + UNFINISHED));
             }
         }

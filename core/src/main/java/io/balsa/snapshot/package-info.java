@@ -27,8 +27,8 @@
  * <p>Each part has its own checksum, and starts and ends at a sector boundary. The last record contains a checksum over all these
  * checksums. So parts of two files cannot form a valid file. The checksums cover every byte of the file.
  *
- * <p>All copies of the file have the same bytes on all nodes. So any node that has the file can send its parts exactly as they are on disk,
- * and the receiver checks the original checksums. The head names the node that created the file. A node accepts files from all nodes of its
+ * <p>All copies of the file have the same bytes on all nodes. So any node that has the file can send its parts exactly as they are on disk.
+ * The receiver checks the original checksums. The head names the node that created the file. A node accepts files from all nodes of its
  * cluster.
  *
  * <h2>Atomic changes</h2>
@@ -36,8 +36,8 @@
  * <p>A snapshot is first written under a temporary name. It is then synced and renamed, and the directory is synced. Only after that are
  * older snapshots deleted. So after a crash at any time, the old or the new snapshot is complete.
  *
- * <p>So if a file with its final name is incomplete, it was damaged later. The node then reports the damage and uses the previous snapshot,
- * if its log still contains all entries after that one. Otherwise it does not start.
+ * <p>So if a file with its final name is incomplete, it was damaged later. The node then reports the damage. It uses the previous snapshot
+ * if the log still contains all entries after that snapshot. Otherwise the node does not start.
  *
  * <p>A node that finds damage while it runs takes another snapshot at once, and keeps the damaged file until then. The disk may be able to
  * read the file later, and the node could not start without any snapshot.
@@ -48,8 +48,8 @@
  * and synced after each megabyte. An old snapshot is deleted in small steps ({@link io.balsa.disk.Disk#deleteInPieces}).
  *
  * <p>A node that is sending or copying an old snapshot can still read all of it. The file system releases the space when the file is
- * closed. The sender closes the file if the receiver has requested nothing for ten minutes, or for ten seconds if the next snapshot may need
- * the space.
+ * closed. The sender closes the file if the receiver has requested nothing for ten minutes. If the next snapshot may need the space, the
+ * sender waits only ten seconds.
  */
 @NullMarked
 package io.balsa.snapshot;
