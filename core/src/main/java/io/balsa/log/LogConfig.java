@@ -8,9 +8,9 @@ package io.balsa.log;
  *     segments
  * @param bufferBytes size of the memory for appended entries that are not written yet, at least {@link #MIN_BUFFER_BYTES}. It grows
  *     for a longer entry. It should hold all entries that are appended during one sync
- * @param maxMappedSegments maximum number of segments that stay open and mapped, not counting segments that readers are using, at least
- *     {@link #MIN_MAPPED_SEGMENTS}. Other segments are opened when they are read. The offset index needs memory for all segments, mapped or
- *     not: 0.02% of their size
+ * @param maxMappedSegments maximum number of segments that stay open and mapped, at least {@link #MIN_MAPPED_SEGMENTS}. Other segments are
+ *     opened when they are read. Segments that readers are using may exceed this limit. The offset index needs memory for all segments,
+ *     mapped or not: 0.02% of their size
  */
 public record LogConfig(int segmentBytes, int bufferBytes, int maxMappedSegments) {
     /** Smallest segment: its header and room for a few entries. */
