@@ -62,6 +62,29 @@ class LogRollTest {
         }
     }
 
+    /** Some file systems need free space for a new name. */
+    @Test
+    void shouldRetryWhenTheNextSegmentCannotGetItsName() {
+        final int moreThanIsLeft = CONFIG.segmentBytes() / 2;
+        final List<Path> refused = new ArrayList<>();
+        try (SegmentedLog log = newLog(disk)) {
+            disk.failWriteIf(segment(2)::equals);
+            disk.whenRefusing((fault, path) -> refused.add(path));
+            append(log, 1, 1, moreThanIsLeft);
+            log.force();
+            prepareAll(log);
+            assertThat(refused).isNotEmpty().doesNotContain(segment(2));
+            assertThat(log.canTake(moreThanIsLeft)).isFalse();
+
+            disk.failWriteIf(path -> false);
+            for (int i = 0; i < 200; i++) {
+                log.prepare();
+            }
+
+            assertThat(log.canTake(moreThanIsLeft)).isTrue();
+        }
+    }
+
     /** Longer segments replace the empty ones as soon as there is room. */
     @ParameterizedTest
     @ValueSource(ints = {0, 10})
