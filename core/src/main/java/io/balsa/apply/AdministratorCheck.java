@@ -24,7 +24,8 @@ public final class AdministratorCheck {
     }
 
     /**
-     * Returns whether the state contains everything that was acknowledged before a term. Otherwise, it may lack the login of a client.
+     * Returns whether the state contains everything that was acknowledged before the given term began. If not, the state may lack the login
+     * of a client.
      *
      * @param term the current term of a leader
      */

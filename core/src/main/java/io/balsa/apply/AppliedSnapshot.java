@@ -7,8 +7,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a replica at its applied index: the clock and timers if there are any, then the sessions, then the state machine. All parts
- * are from the same index, so commands are still applied exactly once after the snapshot was loaded.
+ * The state of a replica at its applied index. It consists of the clock and timers (if any), the sessions and the state machine, in this
+ * order. All parts are from the same index, so commands are still applied exactly once after the snapshot was loaded.
  *
  * <p>Threading: created by the apply thread, then used and closed by one other thread.
  */

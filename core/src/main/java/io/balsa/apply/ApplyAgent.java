@@ -23,18 +23,20 @@ import org.jspecify.annotations.Nullable;
  * Applies committed entries in log order, sends replies to clients, and executes queries when they are ready.
  *
  * <p>Each entry is applied once. If the egress ring is full, the agent waits until its current reply is sent. A node that does not send
- * replies still applies the same entries and stores the same replies in the {@link SessionTable}. So it can answer clients that ask again.
+ * replies still applies the same entries and stores the same replies in the {@link SessionTable}. So it can answer a client that sends a
+ * command again.
  *
  * <p>Threading: one thread (the consensus duty cycle) calls {@link #onCommit} and {@link #respond}. Any thread may read the counters and
- * {@link #appliedIndex}. All other methods run on the thread of the agent, between calls of {@link #doWork}; this may be the same thread. The
- * commit index is published with a release store after the entries are in the log, and read with acquire before them.
+ * {@link #appliedIndex}. All other methods run on the thread of the agent, between calls of {@link #doWork}; this may be the consensus
+ * thread, too. The commit index is published with a release store after the entries are in the log. The agent reads it with an acquire load
+ * before it reads the entries.
  *
  * <p>Ownership: the agent owns the cursor, the state machine, the session table and the consumer side of the read queue. {@link #onClose}
  * closes only the state machine.
  *
- * <p>Errors: if applying an entry throws an exception, it is wrapped in an {@link ApplyException} that names the entry. Each later
- * {@link #doWork} throws it again, so no entry is ever skipped. But most exceptions of the state machine are only reported to the client,
- * see {@link MachineCalls}. Exceptions about a damaged log are not wrapped.
+ * <p>Errors: an exception during an entry is wrapped in an {@link ApplyException} that names the entry. Each later {@link #doWork} throws
+ * it again, so no entry is ever skipped. But most exceptions of the state machine are only reported to the client, see
+ * {@link MachineCalls}. Exceptions about a damaged log are not wrapped.
  */
 public final class ApplyAgent implements Agent {
     private final LogCursor cursor;
@@ -74,8 +76,8 @@ public final class ApplyAgent implements Agent {
      * @param memberships receives each membership entry when it is applied
      * @param gatewayId id of this node's gateway, which identifies the sessions that were opened through this node
      * @param batchLimit maximum number of entries, and of queries, per {@link #doWork}, at least 1
-     * @param maxResponseLength maximum length of a response to a query in bytes, at least 1; it also applies to commands while the log sets
-     *     no limit
+     * @param maxResponseLength maximum length of a response to a query in bytes, at least 1; also the maximum for responses to commands, as
+     *     long as the log contains no limit
      */
     public ApplyAgent(
             final LogCursor cursor,
@@ -115,7 +117,10 @@ public final class ApplyAgent implements Agent {
         return "apply";
     }
 
-    /** Limits the time for entries, for queries and for events in each {@link #doWork}. By default, there is no limit. */
+    /**
+     * Limits how long each {@link #doWork} spends on entries. Queries and events each get the same time again. By default, there is no
+     * limit.
+     */
     public void limitTime(final NanoClock clock, final long maxNs) {
         limit.limitTime(clock, maxNs);
     }
@@ -141,7 +146,7 @@ public final class ApplyAgent implements Agent {
      *
      * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}.
      *
-     * @param offset offset of the payload of its entry
+     * @param offset offset of the payload of the command's entry
      * @param length length of that payload, including its head
      */
     public boolean canTake(final DirectBuffer buffer, final int offset, final int length, final long pendingBytes) {

@@ -7,7 +7,8 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Clock and timers in a snapshot, before the sessions. A snapshot without a clock does not contain this part.
+ * The part of a snapshot that contains the clock and the timers. It comes before the sessions. A snapshot without a clock does not contain
+ * this part.
  *
  * <pre>
  *   0               4               8                16
@@ -73,7 +74,7 @@ final class ClockImage {
     /**
      * Loads clock and timers of a snapshot.
      *
-     * @param header the first 16 bytes of the snapshot, which were read before
+     * @param header the first 16 bytes of the snapshot, which the caller has already read
      */
     static void load(final SnapshotSource source, final UnsafeBuffer header, final ReplicatedClock clock) {
         final int count = header.getInt(4, ORDER);

@@ -25,7 +25,7 @@ final class CommandEntries {
     private final CommandEntryDecoder commandEntry = new CommandEntryDecoder();
     private final AtomicLong count = new AtomicLong();
 
-    /** @param maxResponseLength maximum length of a response in bytes, while the log has no limit */
+    /** @param maxResponseLength maximum length of a response in bytes; used only as long as the log contains no limit */
     CommandEntries(
             final SessionTable sessions,
             final MachineCalls calls,

@@ -30,7 +30,10 @@ final class CommandVersion {
         return inForce;
     }
 
-    /** Activates the version in an entry. A version that is not higher has no effect, because a leader may write the same entry twice. */
+    /**
+     * Activates the version in an entry. Ignores a version that is not higher than the active one, because a leader may write the same
+     * entry twice.
+     */
     void onEntry(final LogCursor cursor) {
         PayloadLength.check(cursor, VersionEntryDecoder.BLOCK_LENGTH);
         final int version = entry.wrapAndApplyHeader(cursor.buffer(), cursor.payloadOffset(), header)

@@ -5,7 +5,7 @@ import java.util.Arrays;
 /**
  * The ids of the timers that expire in one millisecond, in ascending order.
  *
- * <p>Many ids are sorted by their bytes (radix sort). {@link Arrays#sort(long[])} is several times slower, and may allocate.
+ * <p>If there are many ids, radix sort is used. {@link Arrays#sort(long[])} is several times slower, and may allocate.
  *
  * <p>Threading: one owner.
  */
@@ -23,7 +23,7 @@ final class DueTimers {
     private int count;
     private int taken;
 
-    /** @param batch number of ids that are prefetched in the index before they are needed */
+    /** @param batch number of ids whose index entries are prefetched together */
     DueTimers(final TimerIndex index, final int batch) {
         this.index = index;
         this.batch = batch;
@@ -83,7 +83,7 @@ final class DueTimers {
         }
     }
 
-    /** Keeps the order of ids that have the same byte. */
+    /** Sorts the ids by one of their bytes. Ids with the same value in this byte keep their order. */
     private void sortByByte(final int shift) {
         Arrays.fill(starts, 0);
         for (int i = 0; i < count; i++) {

@@ -6,7 +6,8 @@ import java.nio.ByteOrder;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The events of sessions in a snapshot, before the sessions. A snapshot without events does not contain this part.
+ * The part of a snapshot that contains the events of sessions. It comes before the sessions. A snapshot without events does not contain
+ * this part.
  *
  * <pre>
  *   0               4               8                16
@@ -68,7 +69,7 @@ final class EventImage {
     /**
      * Loads the events of a snapshot.
      *
-     * @param header the first 16 bytes of this part, which were read before
+     * @param header the first 16 bytes of this part, which the caller has already read
      */
     static void load(final SnapshotSource source, final UnsafeBuffer header, final SessionEvents events) {
         final int queueCount = header.getInt(4, ORDER);

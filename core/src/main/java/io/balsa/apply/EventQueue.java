@@ -41,13 +41,13 @@ final class EventQueue {
         return store.length(id(number));
     }
 
-    /** Copies a stored event. There must be space for its {@link #length}. */
+    /** Copies a stored event. The target must have space for {@link #length} bytes. */
     void copyTo(final long number, final MutableDirectBuffer target, final int offset) {
         store.copyTo(id(number), target, offset);
     }
 
     /**
-     * Adds a copy of an event, and removes old events until the others fit into the limit. The new event always stays.
+     * Adds a copy of an event, and removes the oldest events until the queue uses at most {@code maxBytes}. The new event always stays.
      *
      * @return the number of the event
      */

@@ -8,10 +8,10 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends events to the clients of this node. A client asks for the events after a number, and gets one answer as soon as there are any. It
- * then asks again. So a slow client needs no additional memory, and no other client waits for it.
+ * Sends events to the clients of this node. A client asks for the events after the last one that it has. It gets one answer as soon as
+ * there are new events, and then asks again. So a slow client needs no additional memory, and no other client waits for it.
  *
- * <p>Each session has at most one open request, the newest one. It is not part of the replicated state.
+ * <p>Only the newest request of each session is kept. Requests are not part of the replicated state.
  *
  * <p>Threading: the apply thread.
  */
@@ -40,8 +40,8 @@ final class EventSender {
     }
 
     /**
-     * Records that a client wants the events after a number. Only the request of its newest connection is kept. That connection has the
-     * highest id.
+     * Records that a client wants the events after a number. If the client has asked on several connections, only the request of the newest
+     * connection (the highest id) is kept.
      */
     void ask(final long connectionId, final long correlationId, final long sessionId, final long afterNumber) {
         Request request = requestBySession.get(sessionId);
@@ -58,7 +58,7 @@ final class EventSender {
         addDue(request);
     }
 
-    /** A session has a new event, or it has ended. */
+    /** Called when a session has a new event or has ended. */
     void onChanged(final long sessionId) {
         final Request request = requestBySession.get(sessionId);
         if (request != null) {
@@ -66,7 +66,7 @@ final class EventSender {
         }
     }
 
-    /** A snapshot has replaced all sessions and events. */
+    /** Called after a snapshot has replaced all sessions and events. */
     void onRestored() {
         requestBySession.values().forEach(this::addDue);
     }
@@ -84,8 +84,8 @@ final class EventSender {
     /**
      * Answers the requests whose answer is ready, until the egress ring is full.
      *
-     * @param limit starts again with this call
-     * @return the number of requests that were looked at
+     * @param limit the work limit, which this call restarts
+     * @return the number of requests that were checked
      */
     int run(final WorkLimit limit) {
         limit.begin();
@@ -117,7 +117,10 @@ final class EventSender {
         return true;
     }
 
-    /** Returns the length of the answer, 0 if there are no new events. An event that is too long for any answer counts as missed. */
+    /**
+     * Writes the answer and returns its length, or 0 if there are no new events. Skips an event that is too long for any answer, so the
+     * client misses that event.
+     */
     private int fill(final Request request) {
         final EventQueue queue = events.queue(request.sessionId);
         if (queue == null || queue.nextNumber() - 1 <= request.afterNumber) {

@@ -7,7 +7,7 @@ import io.balsa.log.LogCursor;
 import io.balsa.statemachine.ApplyException;
 import io.balsa.statemachine.UnknownVersionException;
 
-/** Creates the exception of a node that stops because it could not apply an entry. */
+/** Creates the exception that stops a node when an entry cannot be applied. */
 final class FailedEntry {
     /** Message for a node that stops at an entry of a newer version: the reason, and what to do. */
     private static final String TOO_OLD =

@@ -6,29 +6,36 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Decides at which indexes a node calls {@link StateMachine#stateHash}, which may take long and stops all other work.
+ * Decides at which log indexes a node calls {@link StateMachine#stateHash}. That call may take long and blocks all other work.
  *
  * <p>The possible indexes are numbered from 1. A node uses all of them, or every second one, or every fourth one, and so on. So nodes with
- * different speeds still have indexes in common. It chooses the shortest distance that lasts {@link #REST_FACTOR} times as long as the hash.
+ * different speeds still have indexes in common. A node chooses the smallest step for which the time between two hashes is at least
+ * {@link #REST_FACTOR} times the duration of one hash.
  *
- * <p>Each distance is also used once when it first occurs. So the node measures a growing state long before its hash would stop the node
- * for an election timeout. If two calls in a row take longer than a limit, the node does not call it again.
+ * <p>A node also takes a hash when it reaches a step size for the first time, such as at the numbers 1, 2, 4 and 8. So it notices that the
+ * state grows, long before one hash takes as long as an election timeout. If two hashes in a row take longer than a limit, the node takes
+ * no more hashes.
  *
  * <p>Threading: the apply thread.
  */
 final class HashPace {
-    /** The hashes take at most one part in this number of the time. So they do not show in the 99.9th percentile of the latency. */
+    /**
+     * The time between two hashes is at least this multiple of the duration of one hash. So hashes do not affect the 99.9th percentile of
+     * the latency.
+     */
     private static final long REST_FACTOR = 10_000;
-    /** A single call that takes this many times the limit is the last one. A second one could cost the cluster its leader. */
+    /**
+     * If one hash takes longer than this multiple of the limit, the node takes no more hashes. Another slow hash could cause an election.
+     */
     private static final long FAR_FACTOR = 4;
-    /** Assumed time per byte of a loaded snapshot, before the hash of that state was measured. */
+    /** Assumed hash time per byte of a loaded snapshot. It is used until the node has measured a hash of that state. */
     private static final long NS_PER_BYTE = 10;
 
     private static final System.Logger LOG = System.getLogger("io.balsa.statemachine");
 
-    /** At position n, the time of the last number that is a multiple of 2 to the power of n. */
+    /** Element n is the time when the node last reached a number that is a multiple of 2^n. */
     private final long[] passedNs = new long[Long.SIZE];
-    /** Number of positions that have a time. */
+    /** Number of elements of {@code passedNs} that are set. */
     private int passedCount;
 
     private NanoClock clock = () -> 0;
@@ -72,7 +79,7 @@ final class HashPace {
         return isDue;
     }
 
-    /** Measures the hash that was just taken. */
+    /** Records the duration of the hash that was just taken. */
     void end() {
         final long tookNs = clock.nanoTime() - startNs;
         expectedNs = tookNs > FAR_FACTOR * limitNs ? tookNs : Math.min(lastNs, tookNs);

@@ -16,8 +16,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the state machine and handles its exceptions. Also decides when the state machine may change timers and send events: only in calls
- * that all nodes make at the same position of the log.
+ * Calls the state machine and handles its exceptions. Also decides when the state machine may change timers and send events. It may do so
+ * only in calls that all nodes make at the same position of the log.
  *
  * <ul>
  *   <li>If a command throws an exception, only that command fails. State machines are deterministic, so it fails on all nodes. If the
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MachineCalls {
     private static final System.Logger LOG = System.getLogger("io.balsa.statemachine");
-    /** Maximum number of causes to check. Exceptions can be causes of each other in a cycle. */
+    /** Maximum number of causes to check. A limit is needed, because the chain of causes can contain a cycle. */
     private static final int MOST_CAUSES = 100;
 
     private final StateMachine stateMachine;
@@ -59,7 +59,8 @@ final class MachineCalls {
     /**
      * Applies a command. {@code response} must be open.
      *
-     * @return {@link ResponseStatus#QUERY_FAILED} if it threw; the response then contains the same bytes on all nodes
+     * @return {@link ResponseStatus#QUERY_FAILED} if the state machine threw an exception; the response then contains the same bytes on all
+     *     nodes
      */
     ResponseStatus apply(final CommittedCommand command, final ResponseBuffer response) {
         isApplying = true;
@@ -98,7 +99,7 @@ final class MachineCalls {
     }
 
     /**
-     * Reports that a session is open, or that it has ended. An exception of the state machine does not change this.
+     * Tells the state machine that a session was opened or has ended. If the state machine throws, the session is still opened or ended.
      *
      * @param end why the session has ended; null if the session is open
      */
@@ -153,7 +154,10 @@ final class MachineCalls {
         onFailed("when it was asked for a hash of its state, which is therefore not compared", thrown);
     }
 
-    /** Executes a query. {@code response} must be open. It contains the reason if the status is {@link ResponseStatus#QUERY_FAILED}. */
+    /**
+     * Executes a query. {@code response} must be open. If the status is {@link ResponseStatus#QUERY_FAILED}, the response contains the
+     * reason.
+     */
     ResponseStatus query(
             final String user,
             final DirectBuffer buffer,
@@ -206,8 +210,8 @@ final class MachineCalls {
     }
 
     /**
-     * Throws errors that must stop the node. A query changes nothing, so the state is undamaged even after an {@code OutOfMemoryError} or a
-     * stack overflow.
+     * Rethrows an error if it must stop the node. A query changes nothing, so the state is undamaged even after an {@code OutOfMemoryError}
+     * or a stack overflow.
      */
     static void throwUnlessHarmless(final Throwable thrown) {
         if (thrown instanceof VirtualMachineError error
@@ -225,7 +229,7 @@ final class MachineCalls {
         try {
             LOG.log(Level.WARNING, text, cause);
         } catch (final RuntimeException | StackOverflowError e) {
-            // The logger calls a method of the exception for its text, and user code may throw there.
+            // The logger asks the exception for its text. That method is user code, and may throw.
             LOG.log(Level.WARNING, text + ", cause=" + textOf(cause));
         }
     }

@@ -3,7 +3,7 @@ package io.balsa.apply;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives the membership changes of the cluster when they are applied. They take effect at this time.
+ * Receives the membership changes of the cluster when they are applied. A change takes effect when it is applied.
  *
  * <p>Threading: the apply thread. Ownership: the buffer is borrowed for the call.
  */
@@ -15,7 +15,7 @@ public interface MembershipHandler {
      * @param index index of the entry
      * @param offset offset of the payload, which {@link io.balsa.codec.MembershipCodec} decodes
      * @param length length of the payload in bytes; 0 ends a joint membership
-     * @throws WrongRoleException if this node cannot be a member in this way
+     * @throws WrongRoleException if the entry gives this node a role that it cannot have
      */
     void onMembershipEntry(long index, DirectBuffer buffer, int offset, int length);
 }

@@ -10,7 +10,8 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The owners of sessions in a snapshot, between the events and the sessions. If no session has an owner, a snapshot does not contain this part.
+ * The part of a snapshot that contains the owners of sessions. It comes between the events and the sessions. If no session has an owner, a
+ * snapshot does not contain this part.
  *
  * <pre>
  *   0               4               8                16
@@ -63,9 +64,10 @@ final class OwnerImage {
     }
 
     /**
-     * Reads the owners by session id, if the next part of a snapshot contains them.
+     * Returns the owner for each session id. The map is empty if the next part of the snapshot does not contain owners.
      *
-     * @param header the first 16 bytes of the next part, which were read before; on return, it contains the first 16 bytes of the sessions
+     * @param header the first 16 bytes of the next part, which the caller has already read; on return, it contains the first 16 bytes of
+     *     the sessions
      */
     static Map<Long, String> load(final SnapshotSource source, final UnsafeBuffer header) {
         final Map<Long, String> owners = new LinkedHashMap<>();

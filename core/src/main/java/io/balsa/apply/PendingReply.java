@@ -79,7 +79,7 @@ final class PendingReply {
         flush();
     }
 
-    /** Sends the reply of another request, or stores it if the ring is full. */
+    /** Sends the reply to any other kind of request, or stores it if the ring is full. */
     void request(final long connection, final long correlation, final ResponseStatus result, final int replyLength) {
         kind = Kind.REQUEST;
         connectionId = connection;

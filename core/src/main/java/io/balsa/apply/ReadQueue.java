@@ -40,7 +40,7 @@ public final class ReadQueue {
     /** Value of {@link #lastReadId} at the last call of {@link #refuseOverdue}. */
     private long overdueReadId;
 
-    /** Position of the current record. Owned by the consumer, like {@link #current}, its offset in the ring. */
+    /** Position of the current record; {@link #current} is its offset in the ring. The consumer owns both fields. */
     private long currentPosition;
 
     private int current;
@@ -65,8 +65,8 @@ public final class ReadQueue {
     }
 
     /**
-     * Returns the minimum capacity for a maximum length of queries. It is twice the length of the longest record. A record does not wrap
-     * around the end of the ring, so padding of nearly the same length may come before it.
+     * Returns the minimum capacity for a maximum length of queries. The capacity must be at least twice the length of the longest record. A
+     * record does not wrap around the end of the ring, so it may need padding that is nearly as long as the record.
      *
      * @param maxQueryLength maximum length of a query in bytes, from 0 to 2^29 - 48
      */
@@ -95,7 +95,9 @@ public final class ReadQueue {
         return offer(ReadRecord.QUERY, readId, connectionId, correlationId, buffer, offset, length);
     }
 
-    /** Like {@link #offer}, for a local query. Such a query is queued only if the state of this node may be too old for it. */
+    /**
+     * Like {@link #offer}, for a local query. A local query is queued only if the state of this node may be older than the query allows.
+     */
     public boolean offerLocal(
             final long readId,
             final long connectionId,
@@ -107,7 +109,8 @@ public final class ReadQueue {
     }
 
     /**
-     * Adds a request for events. It waits like a query, so that the node knows the session and the events that the client has seen.
+     * Adds a request for events. The request waits like a query. After this wait, the node knows the session and all events that the client
+     * has seen.
      *
      * @param buffer contains the id of the session and the number of the last event that the client has, as two little-endian longs
      * @return false if the queue is full
@@ -172,10 +175,10 @@ public final class ReadQueue {
     }
 
     /**
-     * Rejects all queries that were already pending at the previous call. If it is called at regular intervals, this method limits how long
-     * a query waits for its confirmation.
+     * Rejects all queries that were already pending at the previous call. The caller calls this method at regular intervals, to limit how
+     * long a query waits for its confirmation.
      *
-     * @return whether there was such a query
+     * @return whether a query was rejected
      */
     public boolean refuseOverdue() {
         final long before = pendingPosition;
@@ -188,7 +191,7 @@ public final class ReadQueue {
      * Rejects all queries that wait for entries after {@code index}. This is necessary if the leader that confirmed them is lost. A node
      * without a new leader, for example after its removal, may never get these entries.
      *
-     * @param index at least the highest index that the state machine may have applied
+     * @param index must not be lower than the applied index of the state machine
      */
     public void refuseBeyond(final long index) {
         long position = head.getAcquire();
@@ -206,7 +209,7 @@ public final class ReadQueue {
     }
 
     /**
-     * Moves to the oldest query if it was rejected, or if its index was applied.
+     * Selects the oldest query if it can be answered: either it was rejected, or the log is applied up to its index.
      *
      * @param appliedIndex applied index of the state machine
      * @return false if there is no such query; a later query never overtakes an earlier one

@@ -13,9 +13,10 @@ import org.agrona.BitUtil;
  *                                                                              |<-length ->|
  * </pre>
  *
- * <p>Native byte order. A record starts at a multiple of {@link #ALIGNMENT} bytes and does not wrap around the end of the queue. If the
- * rest of the queue is too short, the {@code readId} there is {@link #PADDING}, and the reader continues at the start. Only {@code outcome}
- * changes later: from {@link #PENDING} to an index or to {@link #REFUSED}, or from an index that is not applied yet to {@link #REFUSED}.
+ * <p>Native byte order. A record starts at a multiple of {@link #ALIGNMENT} bytes and does not wrap around the end of the queue. If a
+ * record does not fit before the end of the queue, {@link #PADDING} is written in place of its {@code readId}. The reader then continues at
+ * the start. Only {@code outcome} changes later, from {@link #PENDING} to an index or to {@link #REFUSED}. An index that is not applied yet
+ * may still change to {@link #REFUSED}.
  *
  * <p>Threading: stateless.
  */

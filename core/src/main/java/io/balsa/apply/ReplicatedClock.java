@@ -10,8 +10,8 @@ import io.balsa.statemachine.UnknownVersionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clock of the cluster and its timers on one replica. Only log entries change the time, so all replicas call their state machines at
- * the same position of the log.
+ * The clock of the cluster and its timers on one replica. Only log entries change the time, so a timer expires at the same position of the
+ * log on all replicas.
  *
  * <p>Threading: the apply thread.
  */

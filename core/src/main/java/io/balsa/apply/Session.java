@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *                forgotten   | applied with reply, or not yet seen   | rejected
  * </pre>
  *
- * <p>Commands may arrive in any order, and the window limits the memory for this. A command in the window was applied if and only if its
- * reply is stored here. See section 6.3 of the dissertation.
+ * <p>Commands may arrive in any order, and the window limits the memory that is needed to track them. A command in the window was applied
+ * if and only if its reply is stored here. See section 6.3 of the dissertation.
  *
  * <p>Threading: the apply thread.
  */
@@ -84,7 +84,10 @@ final class Session {
         return sequence <= ackedSequence;
     }
 
-    /** Returns whether a command that is not forgotten is beyond the window. Uses a subtraction, because an addition could overflow. */
+    /**
+     * Returns whether a command is beyond the window. The command must not be acknowledged yet. Uses a subtraction, because an addition
+     * could overflow.
+     */
     boolean isBeyondWindow(final long sequence) {
         return sequence - ackedSequence > window;
     }

@@ -46,7 +46,8 @@ final class SessionCalls implements SessionTable.Listener {
     }
 
     /**
-     * Called after the command version has increased. Reports the open sessions if the new version makes the state machine track sessions.
+     * Called after the command version has increased. If the state machine tracks sessions from the new version on, reports all open
+     * sessions to it.
      */
     void onVersion(final int previousVersion, final SessionTable sessions) {
         if (previousVersion < since && version.inForce() >= since) {

@@ -30,7 +30,7 @@ final class SessionEntries {
         this.gatewayId = gatewayId;
     }
 
-    /** Applies the entry that starts a term. The first one of a log may set the limit for responses. */
+    /** Applies the entry that starts a term. If it is the first entry of the log, it may set the maximum length of responses. */
     void startTerm(final LogCursor cursor) {
         if (cursor.index() == 1 && cursor.payloadLength() > 0) {
             sessions.limitResponses(SessionOpenPayload.FIRST_LIMIT);

@@ -73,7 +73,7 @@ final class SessionEvents implements Events {
         queueBySession.clear();
     }
 
-    /** Adds the queue of a session. If it comes from a snapshot, the caller adds its events next. */
+    /** Adds the queue of a session. If the queue comes from a snapshot, the caller adds its events next. */
     EventQueue addQueue(final long sessionId, final long firstNumber) {
         final EventQueue queue = new EventQueue(store, firstNumber);
         queueBySession.put(sessionId, queue);

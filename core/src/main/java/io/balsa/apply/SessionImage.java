@@ -12,8 +12,8 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A copy of the session table for a snapshot. The apply thread creates it at once, and another thread writes it. The copy is outside the
- * heap.
+ * A copy of the session table for a snapshot. The apply thread creates the whole copy in one step, and another thread writes it. The copy
+ * is outside the heap.
  *
  * <pre>
  *   0               4               8                16
@@ -31,7 +31,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  *
  * <p>All fields are little endian. Sessions are in the order of eviction, so a loaded table evicts the same sessions as the original one.
- * The size is limited like that of the table: by {@code max reply bytes} and the windows.
+ * As in the table, {@code max reply bytes} and the windows limit the size.
  *
  * <p>Threading: created by the apply thread, then used by one other thread. Ownership: this object owns its memory.
  */
@@ -113,7 +113,7 @@ final class SessionImage implements AutoCloseable {
         return !last;
     }
 
-    /** Releases the memory. The garbage collector would do this much later in a process that allocates nothing else. */
+    /** Releases the memory. If the process allocates nothing else, the garbage collector would release it only much later. */
     @Override
     public void close() {
         blocks.forEach(StateMemory::close);

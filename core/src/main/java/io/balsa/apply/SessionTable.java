@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The state is hashed and written in a fixed order: from the least to the most recently used session, and in each session by sequence
  * number.
  *
- * <p>Memory: each open session needs about 150 bytes and 4 bytes for each command of its window, whose size is rounded up to a power of
- * two. Replies are in off-heap blocks of {@value ReplyStore#BLOCK_LENGTH} bytes. All replies together use at most {@code maxReplyBytes}.
- * They exceed this limit only if the replies of a single session do. Memory is reused but never released, so a table that has reached its
- * full size allocates nothing.
+ * <p>Memory: each open session needs about 150 bytes, plus 4 bytes for each command of its window. For this purpose, the window is rounded
+ * up to a power of two. Replies are in off-heap blocks of {@value ReplyStore#BLOCK_LENGTH} bytes. All replies together use at most
+ * {@code maxReplyBytes}. The only exception is a single session whose replies alone need more. Memory is reused but never released, so a
+ * table that has reached its full size allocates nothing.
  *
  * <p>Threading: the apply thread. Ownership: buffers are borrowed for the call.
  */
@@ -95,7 +95,7 @@ public final class SessionTable {
      *
      * @param sessionId index of the entry
      * @param window maximum number of commands without an acknowledged reply; clamped to the range from 1 to {@link #MAX_WINDOW}
-     * @param maxSessions maximum number of open sessions from now on, including this one; at least 1 is used
+     * @param maxSessions maximum number of open sessions from now on, including this one; a value below 1 counts as 1
      * @param maxReplyBytes maximum memory for stored replies from now on; 0 or less: no limit
      * @return the window that is actually used
      */
@@ -111,8 +111,8 @@ public final class SessionTable {
     /**
      * Sets the limit for responses to commands from now on.
      *
-     * @param bytes limit, at most {@link #MAX_RESPONSE_BYTES} is used. Negative: the limit changes only if there already is one. 0: no
-     *     change
+     * @param bytes the new limit, which is reduced to at most {@link #MAX_RESPONSE_BYTES}. If it is negative, its absolute value replaces
+     *     an existing limit, but does not set a first limit. 0 changes nothing
      */
     void limitResponses(final int bytes) {
         if (bytes > 0) {
@@ -268,7 +268,7 @@ public final class SessionTable {
         return maxReplyBytes;
     }
 
-    /** Describes all sessions. Allocates, so it is for tools. */
+    /** Describes all sessions. This method allocates, so only tools should call it. */
     public List<SessionSummary> summaries() {
         final List<SessionSummary> all = new ArrayList<>();
         forEach((session, store) -> all.add(new SessionSummary(

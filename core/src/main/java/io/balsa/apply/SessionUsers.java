@@ -6,10 +6,11 @@ import java.util.function.LongFunction;
 /**
  * The users of sessions and connections.
  *
- * <p>The entry that opens a session may name its owner: the user in the client's certificate, or the empty name for a client without a user.
- * Only connections with the same user may use such a session. Any client may use a session without an owner, and its commands have no user.
+ * <p>The entry that opens a session may name an owner. The owner is the user in the client's certificate, or the empty string if the client
+ * has no user. Only connections with the same user may use a session that has an owner. Any client may use a session without an owner. The
+ * commands of that session have no user.
  *
- * <p>Older builds ignore the owner. So it takes effect only in entries after the version {@link StateMachine#usersSince} became active.
+ * <p>Older builds ignore the owner. So owners take effect only after the command version {@link StateMachine#usersSince} has become active.
  *
  * <p>Threading: the thread that runs the {@link ApplyAgent}, between calls of {@link ApplyAgent#doWork}.
  */

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes snapshots, one at a time. Each duty cycle writes a limited number of bytes.
  *
- * <p>Threading: the apply thread calls {@link #offer}, {@link #isBusy} and {@link #poll}. All other methods run on the thread of the agent,
- * which does blocking disk I/O, so it must be a separate thread. Snapshots and results are passed with release and acquire.
+ * <p>Threading: the apply thread calls {@link #offer}, {@link #isBusy} and {@link #poll}. All other methods run on the thread of the agent.
+ * That must be a separate thread, because it blocks on disk I/O. Snapshots and results are passed with release and acquire.
  *
- * <p>Errors: an error of the disk or of the state view, or too little memory, ends only this snapshot. {@link #poll} reports it, the file is
- * deleted, and the previous snapshot stays the newest one.
+ * <p>Errors: if the disk or the state view fails, or if memory runs out, only this snapshot fails. {@link #poll} reports the error, the
+ * file is deleted, and the previous snapshot stays the newest one.
  */
 public final class SnapshotAgent implements Agent {
     private final SnapshotStore store;
@@ -66,7 +66,7 @@ public final class SnapshotAgent implements Agent {
         return result.getAcquire() != null;
     }
 
-    /** Returns the result of the last snapshot once, or null if there is no new one. */
+    /** Returns the result of the last snapshot, or null if there is no new result. Each result is returned only once. */
     public @Nullable SnapshotResult poll() {
         final SnapshotResult ended = result.getAcquire();
         if (ended != null) {

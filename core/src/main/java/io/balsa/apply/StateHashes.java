@@ -9,10 +9,11 @@ import org.agrona.concurrent.NanoClock;
  * Takes hashes of the state at regular indexes of the log, and keeps the newest ones. All nodes take them at the same indexes, so they can
  * find replicas that differ.
  *
- * <p>The hash is {@link StateMachine#quickHash}. If there is none, it is {@link StateMachine#stateHash}, at those indexes that {@link
- * HashPace} allows. Its highest bits are then a fixed mark, because the next build of a state machine may add a quick hash.
+ * <p>The hash is {@link StateMachine#quickHash}. If the state machine has no quick hash, {@link StateMachine#stateHash} is used, but only
+ * at the indexes that {@link HashPace} allows. The highest bits of such a hash are set to a fixed value. So it is never compared with a
+ * quick hash, which the next build of the state machine may add.
  *
- * <p>The agent ends a batch of entries at {@link #nextIndex}. So applying an entry costs no more than without hashes.
+ * <p>The agent ends a batch of entries at {@link #nextIndex}, and takes the hash between batches. So hashes add no cost to each entry.
  *
  * <p>Threading: the thread that runs the {@link ApplyAgent}. Allocates nothing after construction.
  */

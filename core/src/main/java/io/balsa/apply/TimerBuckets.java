@@ -6,11 +6,11 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * The buckets of a timing wheel: a fixed number of sets of timers, each without an order.
+ * The buckets of a timing wheel: a fixed number of unordered sets of timers.
  *
  * <p>A bucket is a linked list of chunks, and a chunk has places for 16 timers. So a bucket is mostly written and read in sequence, and
- * removing a timer only clears a bit. A chunk is used again when its last timer has left. In the worst case, each timer keeps a chunk of
- * 256 bytes.
+ * removing a timer only clears a bit. A chunk is reused after its last timer is removed. In the worst case, each timer occupies a whole
+ * chunk of 256 bytes.
  *
  * <p>Threading: one owner.
  */
@@ -105,7 +105,7 @@ final class TimerBuckets {
         return bucket < untilBucketExclusive ? bucket : NONE;
     }
 
-    /** Copies the places of some timers in a bucket to the start of an array. The bucket must have at least this count. */
+    /** Copies the places of some timers in a bucket to the start of an array. The bucket must contain at least {@code count} timers. */
     void copyPlaces(final int bucket, final int[] places, final int count) {
         int copied = 0;
         for (int chunk = heads[bucket]; copied < count; chunk = next[chunk]) {
@@ -125,7 +125,7 @@ final class TimerBuckets {
         }
     }
 
-    /** Returns the id and the expiry of each timer in all buckets, which together have this count. */
+    /** Returns the id and the expiry of each timer in all buckets. {@code count} must be the total number of timers. */
     long[] toArray(final int count) {
         final long[] copy = new long[2 * count];
         int length = 0;

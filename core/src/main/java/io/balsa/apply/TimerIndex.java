@@ -3,22 +3,22 @@ package io.balsa.apply;
 import java.util.Arrays;
 
 /**
- * Finds the place of a timer in {@link TimerBuckets} by its id: a hash table whose chains link the places.
+ * A hash table that maps the id of a timer to its place in {@link TimerBuckets}. The elements of its chains are these places.
  *
- * <p>With a million timers, waiting for memory is the main cost of a timer. So this table differs from Agrona's maps. It is small, because
- * it stores no ids. It keeps consecutive ids side by side, because ids often come from a counter. And it can {@link #prefetch} many ids, so
- * that the waits overlap.
+ * <p>With a million timers, waiting for memory is the main cost of a timer. So this table differs from Agrona's maps in three ways. It is
+ * small, because it stores no ids. It keeps consecutive ids side by side, because ids often come from a counter. And it can
+ * {@link #prefetch} many ids, so that the processor waits for several cache misses at the same time.
  *
  * <p>Threading: one owner.
  */
 final class TimerIndex {
     private static final int NONE = TimerBuckets.NONE;
     private static final int INITIAL_BITS = 6;
-    /** The smaller part of the golden section of 2 to the power of 64: 0.38. */
+    /** 0.38 times 2^64. The factor 0.38 is the smaller part of the golden section. */
     private static final long GOLDEN_SECTION = 0x61C8864680B583EBL;
 
     private final TimerBuckets buckets;
-    /** The table has 2 to the power of this many chains, and at most half as many timers. */
+    /** The table has 2^bits chains. The number of timers is at most half the number of chains. */
     private int bits = INITIAL_BITS;
     /** For each chain, its first place. */
     private int[] heads = emptyChains(INITIAL_BITS);
@@ -99,8 +99,9 @@ final class TimerIndex {
     }
 
     /**
-     * The high bits of an id choose an offset by Fibonacci hashing, and the low bits are added. When a counter reaches the next high bits,
-     * it skips 0.38 of the table. At most half of the table is used, so consecutive ids never share a chain.
+     * Returns the chain of an id. Fibonacci hashing of the high bits gives an offset, and the low bits are added to it. When the high bits
+     * of a counter increase by one, the offset moves by 0.38 of the table. At most half of the table is used, so consecutive ids never
+     * share a chain.
      */
     private int chainOf(final long id) {
         final long offset = ((id >>> bits) * GOLDEN_SECTION) >>> (Long.SIZE - bits);

@@ -14,7 +14,8 @@ import io.balsa.statemachine.Timers;
  * </pre>
  *
  * <p>A timer is in the lowest level that covers its expiry. As its time comes closer, it moves to lower levels: it cascades. A level also
- * covers the next bucket of the level above. So that bucket can cascade bit by bit before its time begins, and does not stall the thread.
+ * has space for the timers in the next bucket of the level above. So that bucket can cascade in small steps before it is due, and the
+ * thread never pauses for long.
  *
  * <p>Threading: one owner.
  */
@@ -28,7 +29,10 @@ final class TimerQueue {
 
     private final TimerBuckets buckets = new TimerBuckets(LEVELS * BUCKETS_PER_LEVEL);
     private final TimerIndex index = new TimerIndex(buckets);
-    /** Timers that are in their buckets, but not in the index yet. If such a timer was moved, its old place is still occupied. */
+    /**
+     * Timers that are in their buckets, but not in the index yet. If one of these timers was rescheduled, it also still occupies its old
+     * place.
+     */
     private final long[] newIds = new long[BATCH];
 
     private final int[] newPlaces = new int[BATCH];
@@ -180,7 +184,10 @@ final class TimerQueue {
         return false;
     }
 
-    /** Returns the bucket with the earliest expiry. Of two with the same, the one in the higher level must cascade first. */
+    /**
+     * Returns the bucket with the earliest expiry. If two buckets have the same expiry, returns the one in the higher level, because it
+     * must cascade first.
+     */
     private int firstBucket() {
         int first = NONE;
         for (int level = 0; level < LEVELS; level++) {

@@ -25,14 +25,20 @@ public final class WitnessMachine implements StateMachine {
         // There is no state.
     }
 
-    /** Handles an entry without its payload. Throws an exception for any other state machine, because that one would miss a command. */
+    /**
+     * Skips an entry whose payload was removed for a witness. Throws an exception if the state machine is not that of a witness, because it
+     * would miss a command.
+     */
     static void skipEntry(final StateMachine machine) {
         if (!(machine instanceof WitnessMachine)) {
             throw new IllegalStateException("the entry comes from the log of a witness, and has no payload");
         }
     }
 
-    /** Returns whether a state machine must load the content of a snapshot. Throws an exception if it needs a state that is missing. */
+    /**
+     * Returns whether a state machine must load the content of a snapshot. Throws an exception if the state machine needs a state, but the
+     * snapshot has none.
+     */
     static boolean needsState(final StateMachine machine, final SnapshotHead head) {
         final boolean isNeeded = !(machine instanceof WitnessMachine);
         if (isNeeded && !head.hasState()) {

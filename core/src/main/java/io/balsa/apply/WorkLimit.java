@@ -5,8 +5,8 @@ import org.agrona.concurrent.NanoClock;
 
 /**
  * Limits the work of the apply thread in one duty cycle: both the number of items and the time spent. An item is an entry, a query or an
- * answer with events. Between two cycles, the node answers its members. Without the time limit, a leader with slow commands would lose its
- * leadership again and again.
+ * answer with events. Between two cycles, the node answers the other members. Without the time limit, a leader with slow commands would
+ * lose its leadership again and again.
  *
  * <p>Threading: the apply thread.
  */
@@ -40,7 +40,7 @@ final class WorkLimit {
         startNs = clock.nanoTime();
     }
 
-    /** Returns whether one more entry or query is allowed now, which is always true for the first one. */
+    /** Returns whether one more entry or query is allowed now. The first one of a batch is always allowed. */
     boolean isOpen() {
         return count < maxCount && (count == 0 || !isLookDue() || clock.nanoTime() - startNs < maxNs);
     }
