@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The client for most users. It offers blocking calls from any number of threads, over one session.
  *
- * <p>A separate thread runs a {@link PipelinedClient}. Callers pass their requests to it through a bounded queue. Commands of one caller
- * are applied in the order of its calls.
+ * <p>A separate thread runs a {@link PipelinedClient}. Callers pass their requests to it through a bounded queue. The commands of each
+ * caller are applied in the order in which it submitted them.
  *
  * <p>Threading: any thread. Ownership: arrays passed to the client are copied before the call returns; returned arrays belong to the
  * caller.
@@ -128,8 +128,9 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     /**
-     * Like {@link #query(byte[])}, but the caller chooses how fresh the answer must be. A client {@linkplain #of of a node} sends local
-     * queries to this node. Any other client sends them to a node of {@link ClientConfig.Builder#readFrom}, or to any member.
+     * Like {@link #query(byte[])}, but the caller chooses how fresh the answer must be. A client that was
+     * {@linkplain #of created for a local node} sends local queries to that node. Any other client sends them to a node of
+     * {@link ClientConfig.Builder#readFrom}, or to any member.
      *
      * @throws StateTooOldException if no node could answer with a state that is new enough for the mode
      */
@@ -142,8 +143,8 @@ public final class BalsaClient implements AutoCloseable {
      * Like {@link #command}, but does not wait for the answer. The future completes with the response or with one of the exceptions.
      *
      * <p>If the queue is full, the call still waits for room. Code chained to the future runs on the client's thread and must not block.
-     * That code may send more requests, because this method never waits on the client's thread. It also never waits on the thread of a node
-     * in this process, which calls the state machine.
+     * That code may send more requests, because this method never waits if it is called on the client's thread. It also never waits if it
+     * is called on the thread of a node in this process, for example by the state machine.
      */
     public CompletableFuture<byte[]> commandAsync(final byte[] command) {
         return submit(new FutureRequest(null, command, deadlineNs()));
@@ -162,11 +163,11 @@ public final class BalsaClient implements AutoCloseable {
     /**
      * Like {@link #commandAsync}, for callers that must neither allocate nor wait. The client calls the handler when it has the result.
      *
-     * <p>Allocates nothing for commands up to {@link ClientConfig.Builder#retainedBytes retainedBytes} divided by
-     * {@link ClientConfig.Builder#maxOutstanding maxOutstanding}, which is 4 KiB by default.
+     * <p>Allocates nothing for short commands, by default up to 4 KiB. The limit is
+     * {@link ClientConfig.Builder#retainedBytes retainedBytes} divided by {@link ClientConfig.Builder#maxOutstanding maxOutstanding}.
      *
      * @param buffer contains the command; borrowed for the call
-     * @param id chosen by the caller; the handler receives this id instead of a sequence number
+     * @param id chosen by the caller; the handler receives this id in its {@code sequence} parameter
      * @param handler receives the result. It is called once, on the client's thread, and must not block. It may offer more requests, which
      *     are always accepted while the client is open. For any status except {@link ResponseStatus#OK}, the buffer contains the reason as
      *     UTF-8
@@ -208,8 +209,8 @@ public final class BalsaClient implements AutoCloseable {
 
     /**
      * Closes the session and fails outstanding requests. Commands that were already sent fail with an
-     * {@link IndeterminateOutcomeException}. The method waits until this is done. If code chained to a future calls this method, the method
-     * returns at once: the client's thread closes the session in its next step.
+     * {@link IndeterminateOutcomeException}. The method waits until this is done. But it returns at once if it is called from code that is
+     * chained to a future. The client's thread then closes the session in its next step.
      */
     @Override
     public void close() {
@@ -287,8 +288,8 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     /**
-     * Returns whether the calling thread must not wait. Two threads must not: the client's thread, which makes room in the queue, and the
-     * thread of a local node, which produces the answers.
+     * Returns whether the calling thread must not wait. The client's thread must not wait, because it makes room in the queue. The thread
+     * of a local node must not wait, because it produces the answers.
      */
     private boolean mustNotWait() {
         return Thread.currentThread() == thread || config.isOnNodeThread();

@@ -113,8 +113,8 @@ public final class ClientConfig {
     }
 
     /**
-     * Returns the nodes for queries that need no leader: the nodes chosen for queries. If there are none, returns the nodes of this
-     * process, or else all members.
+     * Returns the nodes that get local queries, which need no leader. These are the first of the following that exist: the nodes chosen for
+     * queries, the nodes of this process, all members.
      */
     List<MemberAddress> nearestNodes() {
         if (readers.isEmpty() && localPorts.length > 0) {
@@ -135,8 +135,8 @@ public final class ClientConfig {
     }
 
     /**
-     * Returns whether the calling thread runs a node of this process. Such a thread must not wait: it would have to produce the answer
-     * itself.
+     * Returns whether the calling thread runs a node of this process. That thread must not wait for an answer, because it produces the
+     * answers itself.
      */
     boolean isOnNodeThread() {
         for (final LocalPort port : localPorts) {
@@ -248,7 +248,8 @@ public final class ClientConfig {
         }
 
         /**
-         * Adds a node of this process and the members that it knows. Also copies the cluster id and the TLS settings from the node.
+         * Adds a node of this process, and also the other members that this node knows. Also copies the cluster id and the TLS settings
+         * from the node.
          *
          * <p>While this node is the leader, requests reach it through memory instead of the network. They pass the same checks and have the
          * same guarantees. While another node is the leader, requests go to the client port of that node.
@@ -268,8 +269,8 @@ public final class ClientConfig {
          * Adds nodes that answer queries. This takes load off the leader, or avoids the latency to a distant leader. By default, all queries
          * go to the leader.
          *
-         * <p>The answers are as fresh as the leader's: a follower first asks the leader for the commit index, and applies the log up to it
-         * (dissertation, 6.4). If none of these nodes is available, queries go to the leader.
+         * <p>The answers are as fresh as the leader's: a follower first gets the commit index from the leader, and applies the log up to
+         * that index (dissertation, 6.4). If none of these nodes is available, queries go to the leader.
          *
          * @param addresses client addresses of the nodes, {@code host:port,host:port}, in the order in which the client tries them
          */
@@ -300,21 +301,26 @@ public final class ClientConfig {
         }
 
         /**
-         * Sets how long a node may take to accept a connection and to answer the handshake. If three attempts take longer, the client
-         * doubles this time, at most twice. Default: 500 ms.
+         * Sets how long a node may take to accept a connection and to answer the handshake. After every three attempts that time out, the
+         * client doubles this limit, up to four times the original value. Default: 500 ms.
          */
         public Builder connectTimeout(final Duration timeout) {
             connectTimeout = timeout;
             return this;
         }
 
-        /** Sets how long either side may be silent before the client sends a ping. Default: 250 ms. */
+        /**
+         * Sets the ping interval. The client sends a ping if it has sent nothing, or has received nothing, for this time. Default: 250 ms.
+         */
         public Builder pingInterval(final Duration interval) {
             pingInterval = interval;
             return this;
         }
 
-        /** Sets how long the client waits for any byte after a ping before it tries another node. Default: 1 s. */
+        /**
+         * Sets how long the client waits for a response after a ping. If no byte arrives in this time, the client tries another node.
+         * Default: 1 s.
+         */
         public Builder silenceTimeout(final Duration timeout) {
             silenceTimeout = timeout;
             return this;
@@ -346,7 +352,7 @@ public final class ClientConfig {
          * them, and the {@linkplain io.balsa.statemachine.StateMachine#checkAdministrator state machine} checks them. The key-value store
          * expects the token of a user. Default: empty, which is enough for a state machine without users.
          *
-         * @param bytes the credentials, at most 1024
+         * @param bytes the credentials, at most 1024 bytes
          */
         public Builder credentials(final byte[] bytes) {
             credentials = bytes;

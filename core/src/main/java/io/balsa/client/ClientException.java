@@ -1,6 +1,6 @@
 package io.balsa.client;
 
-/** A request failed. The subclasses say what that means for the request. */
+/** A request failed. The subclass tells why, and whether the request may have had an effect. */
 public class ClientException extends RuntimeException {
     /** Creates an exception with a message. */
     public ClientException(final String message) {

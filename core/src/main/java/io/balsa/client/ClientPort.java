@@ -28,7 +28,7 @@ public interface ClientPort extends AutoCloseable {
         return 0;
     }
 
-    /** Returns whether {@link #takeIn} has work to do. If so, the node's thread must not wait. */
+    /** Returns whether {@link #takeIn} has work to do. If so, the node's thread must not go to sleep. */
     default boolean isPending() {
         return false;
     }
@@ -41,10 +41,13 @@ public interface ClientPort extends AutoCloseable {
      */
     int doWork(long nowNs);
 
-    /** Sets the guard that decides which client may use a session. A port whose clients have no users may ignore it, as the default does. */
+    /**
+     * Sets the guard that decides which client may use a session. A port that does not authenticate its clients may ignore the guard, as
+     * the default implementation does.
+     */
     default void guardSessions(final SessionGuard guard) {}
 
-    /** Returns the user that the certificate of a connection names; empty if there is none, or if the connection is closed. */
+    /** Returns the user name in the certificate of a connection; empty if there is none, or if the connection is closed. */
     default String userOf(final long connectionId) {
         return "";
     }

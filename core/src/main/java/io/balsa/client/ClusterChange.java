@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
  * <p>A new node gets its id and settings from {@link #join}. Start it, and then {@linkplain #send send} {@code ADD_VOTER}, or {@code ADD_WITNESS} for a node with the setting {@code witness}. The leader lets
  * the node vote once it has caught up. If that takes longer than the request timeout, repeat the request later.
  *
- * <p>A request describes the state to reach, so it is safe to repeat. The client repeats it if the leader changes meanwhile.
+ * <p>A request describes the desired result, so it is safe to repeat. The client repeats it if the leader changes meanwhile.
  *
  * <p>Threading: any thread; the call blocks.
  */
@@ -44,7 +44,8 @@ public final class ClusterChange {
      * Adds a new node as a learner, before that node is started. Start the node with the returned settings, its own data directory, and its
      * address in {@code advertise}. Keep the settings for later starts. No other node needs new settings or a restart.
      *
-     * <p>If the leader changes or the connection breaks, the request may add a second learner, which no node uses. Remove it.
+     * <p>If the leader changes or the connection breaks, the request may add a second learner by mistake. No node runs with the id of that
+     * learner, so remove it.
      *
      * @param nodeId id of the new node; 0 lets the leader choose an unused one
      * @return the settings {@code cluster.id}, {@code node.id}, {@code members} and {@code first.members}

@@ -1,8 +1,8 @@
 package io.balsa.client;
 
 /**
- * The cluster that a client belongs to: the configured cluster. If none is configured, it is the cluster of the first node that served the
- * client.
+ * Remembers which cluster a client belongs to, and checks nodes against it. If no cluster id is configured, the client belongs to the
+ * cluster of the first node that served it.
  *
  * <p>Without this check, a client without a cluster id could connect to a different cluster that now uses the same addresses.
  *

@@ -20,7 +20,7 @@ final class CommandRequests {
     private static final long NO_SESSION = 0;
     /** Time between two requests for a session if the disk of the leader is full. */
     private static final long ASK_AGAIN_NS = 100_000_000L;
-    /** Time until a request for a session is repeated. It is long enough for a leader to notice that it cannot commit. */
+    /** Time after which the client repeats an unanswered request for a session. In this time, a leader notices if it cannot commit. */
     private static final long REPEAT_NS = 10_000_000_000L;
 
     private static final UnsafeBuffer NOTHING = new UnsafeBuffer(new byte[0]);
@@ -35,13 +35,13 @@ final class CommandRequests {
 
     private long sessionId = NO_SESSION;
     private long sessionCount;
-    /** Origin of the log that contains the session, 0 if no leader has reported it yet. */
+    /** Origin (a random id) of the log that contains the session; 0 if no leader has reported it yet. */
     private long sessionOrigin;
 
     private int window;
-    /** The last command of earlier sessions. The current session gives the next command the sequence 1. */
+    /** Sequence of the last command of earlier sessions. Within the current session, the command after it has the sequence 1. */
     private long sessionBase;
-    /** The newest command that the client has given up although it may still be applied. */
+    /** Sequence of the newest abandoned command. The client no longer sends an abandoned command, but a node may still apply it. */
     private long lastAbandoned;
     /** Correlation id of the request for a session. It is negative, because queries use the positive numbers. */
     private long openCorrelationId;
@@ -49,7 +49,7 @@ final class CommandRequests {
     private boolean isSessionAsked;
     private long askAtNs;
     private boolean isDiskFull;
-    /** Whether some unanswered commands may be too large for this leader: they were checked against the limits of an earlier one. */
+    /** Whether some unanswered commands may be too large for this leader: they were checked against the limits of an earlier leader. */
     private boolean isLeaderNew;
 
     private long nowNs;
@@ -69,8 +69,8 @@ final class CommandRequests {
     }
 
     /**
-     * Returns whether commands are accepted: there is a leader and a session, and the results of all commands of earlier sessions were
-     * reported.
+     * Returns whether commands are accepted. This needs a leader and a session. Also, the handler must have received the results of all
+     * commands of earlier sessions.
      */
     boolean isConnected() {
         return sessionId != NO_SESSION && leader.isUp() && requests.oldest() > sessionBase;
@@ -81,7 +81,7 @@ final class CommandRequests {
         return sessionId;
     }
 
-    /** Another request has found that the node is no longer the leader. */
+    /** Called when the answer to another kind of request shows that the node is no longer the leader. */
     void onNotLeader() {
         leader.onNotLeader(nowNs);
     }
@@ -104,7 +104,10 @@ final class CommandRequests {
         return requests.isInDoubt(sequence);
     }
 
-    /** See {@link PipelinedClient#offerCommand(DirectBuffer, int, int)}. No deadline may be earlier than that of the previous command. */
+    /**
+     * See {@link PipelinedClient#offerCommand(DirectBuffer, int, int)}. The deadline must not be earlier than the deadline of the previous
+     * command.
+     */
     long offer(final DirectBuffer buffer, final int offset, final int length, final long deadlineNs) {
         if (!isConnected()) {
             return PipelinedClient.NOT_CONNECTED;
@@ -130,8 +133,9 @@ final class CommandRequests {
     }
 
     /**
-     * Returns how many commands may be sent and unanswered. A command that follows an abandoned one waits until it is the oldest. Only then
-     * can its acknowledged sequence prevent a node from applying the abandoned command after it.
+     * Returns how many commands may be sent and unanswered. A command that follows an abandoned one is held back until it is the oldest
+     * unanswered command. Only then does its acknowledged sequence include the abandoned command. This prevents a node from applying the
+     * abandoned command later.
      */
     private int mostSent() {
         return requests.oldest() < lastAbandoned ? requests.leadingCount() : Integer.MAX_VALUE;
@@ -139,8 +143,8 @@ final class CommandRequests {
 
     /**
      * Fails a command if its session is lost, if it is too large for a new leader, or if its deadline has passed. Requests a session if
-     * there is none. Call this after reading the answers of the leader: the user may not have polled for a long time, and a session may
-     * have arrived meanwhile.
+     * there is none. Call this after reading the answers of the leader. If the user has not polled for a long time, a new session may
+     * already be among these answers.
      */
     void poll(final long currentNs) {
         nowNs = currentNs;
@@ -153,8 +157,8 @@ final class CommandRequests {
             giveUp(requests.oldest(), ResponseStatus.NOT_LEADER);
         }
         if (sessionId == NO_SESSION && leader.isUp() && nowNs - askAtNs >= 0) {
-            // A leader that cannot commit never answers the first request, but rejects later ones. A repeated request
-            // has the same id, so the client accepts the first answer to any of them.
+            // A leader that cannot commit never answers the first request for a session, but rejects later requests. So
+            // the client repeats the request with the same id, and accepts the first answer that arrives.
             openCorrelationId -= isSessionAsked ? 0 : 1;
             isSessionAsked |= encoder.sessionOpen(leader.sendBuffer(), openCorrelationId);
             askAtNs = nowNs + (isSessionAsked ? REPEAT_NS : ASK_AGAIN_NS);
@@ -166,9 +170,8 @@ final class CommandRequests {
         nowNs = currentNs;
         if (unsentBytes() > 0) {
             if (requests.isOldestNext()) {
-                // The client may have given up an earlier command after this one was encoded. The new acknowledged
-                // sequence prevents a node
-                // from applying that command later.
+                // The client may have abandoned an earlier command after this one was encoded. The new acknowledged
+                // sequence prevents a node from applying that command later.
                 final long ackedSequence = requests.oldest() - 1 - sessionBase;
                 requests.putLong(requests.oldest(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence);
             }
@@ -176,9 +179,7 @@ final class CommandRequests {
         }
     }
 
-    /**
-     * Returns how long the client may wait for an event before it must call {@link #poll} again, at most {@code mostNs}.
-     */
+    /** Returns how long the client may wait before it must call {@link #poll} again. The result is at most {@code mostNs}. */
     long untilDueNs(final long mostNs) {
         long dueNs = mostNs;
         if (requests.size() > 0) {
@@ -191,17 +192,18 @@ final class CommandRequests {
     }
 
     /**
-     * A leader was found: the client sends it every unanswered command.
+     * Called when a leader was found. The client then sends all unanswered commands to this leader.
      *
-     * <p>If its log has another origin, all nodes have started again without their data. The session is then lost. Its id is the index of a
-     * log entry, so the new cluster may give it to another client. That client would get the answers, and commands would be lost.
+     * <p>If the leader's log has another origin than before, all nodes have restarted without their data. The client must then drop its
+     * session. A session id is the index of a log entry, so the new cluster may give the same id to another client. If both clients used
+     * the id, answers would go to the wrong client, and commands would be lost.
      */
     void onLeaderFound() {
         final long logOrigin = leader.logOrigin();
         if (logOrigin != sessionOrigin && logOrigin != 0 && sessionOrigin != 0) {
             sessionId = NO_SESSION;
         } else if (sessionOrigin == 0) {
-            // The session is older than the origin, for example because the cluster was upgraded.
+            // The session was opened before the log got an origin, for example because the cluster was upgraded.
             sessionOrigin = logOrigin;
         }
         requests.rewind(leader.sendBuffer());
@@ -286,8 +288,8 @@ final class CommandRequests {
     }
 
     /**
-     * The cluster has evicted the session. The leader has rejected one command for this reason. Later commands on this connection also had
-     * no session, so they had no effect. Copies sent on earlier connections may have been applied.
+     * Called when the leader has rejected a command because the session was evicted. Later commands on this connection also had no session,
+     * so they had no effect. Copies sent on earlier connections may have been applied.
      */
     private void onSessionLost(final long sequence) {
         sessionId = NO_SESSION;
@@ -321,8 +323,8 @@ final class CommandRequests {
     }
 
     /**
-     * Fails a command that the client does not send again. The status says "not applied" only if that is certain: a node that received the
-     * command earlier may have applied it.
+     * Fails a command that the client does not send again. The status means "not applied" only if that is certain. Otherwise it is
+     * "unknown", because a node that received the command earlier may have applied it.
      */
     private void giveUp(final long sequence, final ResponseStatus hadNoEffect) {
         if (isInDoubt(sequence)) {

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  *   REPLY             | connectionId | correlationId | status    | response ... |
  * </pre>
  *
- * <p>The current leader is not a record on the ring but a separate field. It must reach the gateway even if the ring is full, and only the
- * newest value matters. The gateway handles a change of the leader before the records on the ring, so that clients learn at once that a
+ * <p>The current leader is not a record on the ring but a separate field. A change of the leader must reach the gateway even if the ring is
+ * full, and only the newest value matters. The gateway handles this change before the records on the ring. So clients learn at once that a
  * leader is lost.
  *
- * <p>Threading: any number of threads offer; one thread calls {@link #leaderChanged}; one thread polls, and it must continue to poll while
- * the ring is full. Ownership: offered buffers are borrowed for the call.
+ * <p>Threading: any number of threads offer; one thread calls {@link #leaderChanged}; one thread polls. The polling thread must continue to
+ * poll while the ring is full. Ownership: offered buffers are borrowed for the call.
  */
 public final class EgressRing {
     private static final int COMMAND_REPLY = 1;
@@ -48,7 +48,10 @@ public final class EgressRing {
     private final ManyToOneRingBuffer ring;
     private final Reader reader = new Reader();
 
-    /** The upper 32 bits count the changes. The lower 32 bits hold the id of the leader and, in the last bit, whether it is this node. */
+    /**
+     * The upper 32 bits count the changes. The lower 32 bits hold the id of the leader, and a flag in the lowest bit that is set if this
+     * node is the leader.
+     */
     private volatile long leader;
 
     /** Owned by the polling thread: the last change that it delivered. */
@@ -57,7 +60,7 @@ public final class EgressRing {
     /**
      * Allocates the ring.
      *
-     * @param capacityBytes a power of two, at least 4096; one answer may use an eighth of it
+     * @param capacityBytes a power of two, at least 4096; one answer may use at most an eighth of the ring
      */
     public EgressRing(final int capacityBytes) {
         ring = Rings.allocate("egress", capacityBytes);
@@ -134,7 +137,7 @@ public final class EgressRing {
     }
 
     /**
-     * Adds the answer to a query or to a request to close a session, or the rejection of a request to open one.
+     * Adds any other answer, for example to a query or to a request to close a session. Also used to reject a request to open a session.
      *
      * @param status code of a {@link ResponseStatus}
      * @param buffer holds the response; empty for a rejection
@@ -177,7 +180,7 @@ public final class EgressRing {
     }
 
     /**
-     * Delivers a change of the leader, then answers, oldest first.
+     * Delivers a change of the leader, if there is one. Then delivers the answers, oldest first.
      *
      * @param limit maximum number of answers to deliver, at least 1
      * @return number of changes and answers delivered

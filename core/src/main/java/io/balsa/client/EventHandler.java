@@ -3,12 +3,12 @@ package io.balsa.client;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives the events that the state machine sends to this client, in order and each one at most once. The client continues to receive them
- * after a new connection or a change of leader.
+ * Receives the events that the state machine sends to this client. Events arrive in order, and each event arrives at most once. The client
+ * continues to receive them after a new connection or a change of leader.
  *
- * <p>Threading: {@link PipelinedClient} calls the handler in {@code poll}, {@link BalsaClient} on a thread of its own. The client receives
- * no replies until the method has returned. If the handler throws an exception, a {@link BalsaClient} stops. Ownership: buffers are
- * borrowed until the method returns.
+ * <p>Threading: {@link PipelinedClient} calls the handler in {@code poll}, and {@link BalsaClient} calls it on its own thread. The client
+ * receives no replies until the method has returned. If the handler throws an exception, a {@link BalsaClient} stops. Ownership: buffers
+ * are borrowed until the method returns.
  */
 public interface EventHandler {
     /**
@@ -19,8 +19,8 @@ public interface EventHandler {
     void onEvent(long number, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Some events of the current session are lost. This client was too slow or was disconnected for too long, or the events exceed
-     * {@code max.response.bytes} of the node.
+     * Called when some events of the current session are lost. This client was too slow or was disconnected for too long, or the events
+     * exceed {@code max.response.bytes} of the node.
      *
      * @param firstNumber number of the first lost event
      * @param lastNumber number of the last one
@@ -28,8 +28,8 @@ public interface EventHandler {
     void onEventsMissed(long firstNumber, long lastNumber);
 
     /**
-     * The cluster has ended the session, because too many sessions were open. Events of this session may be lost. The next command opens a
-     * new session, whose events are numbered from 1 again. Until then, the client receives no events.
+     * Called when the cluster has evicted the session, for example because too many sessions were open. Events of this session may be lost.
+     * The next command opens a new session, whose events are numbered from 1 again. Until then, the client receives no events.
      */
     void onSessionLost();
 }

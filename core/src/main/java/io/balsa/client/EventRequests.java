@@ -7,15 +7,15 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the leader for the events of the session. The leader answers as soon as there are any, and the client asks for the next ones after it
- * has handled them. So a slow client does not delay the others.
+ * Asks the leader for the events of the session. The leader answers as soon as there are new events. The client asks again only after it
+ * has handled them. So a slow client does not delay other clients.
  *
  * <p>Nodes of the first release do not know this request and would close the connection. So the client does not ask them.
  *
  * <p>Threading: one owner.
  */
 final class EventRequests {
-    /** The positive numbers are already used, and requests for a session count down from -1. */
+    /** Requests for events count up from this id. Queries use the positive ids, and requests for a session count down from -1. */
     private static final long FIRST_CORRELATION_ID = Long.MIN_VALUE;
 
     private static final long NO_SESSION = 0;
@@ -44,7 +44,7 @@ final class EventRequests {
         this.commands = commands;
     }
 
-    /** A leader was found. The answer to an earlier request will not arrive. */
+    /** Called when a leader was found. The answer to an earlier request will not arrive. */
     void onLeaderFound() {
         isAsked = false;
     }

@@ -32,7 +32,7 @@ public interface IngressHandler {
      * Receives a query that may be answered without messages to other nodes. By default, it is handled like a linearizable query, which is
      * always fresh enough.
      *
-     * @param maxAgeNs maximum age of the state in nanoseconds; negative for a linearizable query that accepts the lease of the leader
+     * @param maxAgeNs maximum age of the state in nanoseconds; negative for a linearizable query that the leader may answer under its lease
      */
     default boolean onRelaxedQuery(
             final long connectionId,

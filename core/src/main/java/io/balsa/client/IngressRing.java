@@ -57,7 +57,7 @@ public final class IngressRing {
     /**
      * Allocates the ring.
      *
-     * @param capacityBytes a power of two, at least 4096; one request may use an eighth of it
+     * @param capacityBytes a power of two, at least 4096; one request may use at most an eighth of the ring
      */
     public IngressRing(final int capacityBytes) {
         ring = Rings.allocate("ingress", capacityBytes);
@@ -217,7 +217,7 @@ public final class IngressRing {
         return offer(CHANGE_CLUSTER, connectionId, correlationId, body, 0, body.capacity());
     }
 
-    /** Returns whether all requests were accepted. Only the thread that polls may call this. */
+    /** Returns whether the ring is empty. Only the thread that polls may call this. */
     public boolean isEmpty() {
         return Rings.isEmpty(ring);
     }

@@ -36,8 +36,8 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
     }
 
     /**
-     * Maximum number of requests that may be lost without an answer. It is unlikely that so many leaders fail in a row. More likely, the
-     * leader closes the connection because it does not know the request.
+     * Maximum number of requests that may be lost without an answer. If more are lost, the cause is probably not a series of failed
+     * leaders. More likely, the leader closes the connection because it does not know this kind of request.
      */
     private static final int MOST_IN_DOUBT = 3;
 
@@ -84,8 +84,8 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
      * @throws NoLeaderException if no leader accepted the request within the request timeout
      * @throws IndeterminateOutcomeException if a leader received the request, but the result is unknown
      * @throws ConnectionRefusedException if a node rejects this client, for example because it belongs to another cluster
-     * @throws ClientException if the leader rejected the request; the message has the reason. Also if the thread is interrupted; it stays
-     *     interrupted
+     * @throws ClientException if the leader rejected the request; the message has the reason. Also thrown if the thread is interrupted; the
+     *     thread stays interrupted
      */
     static <T> T send(final ClientConfig config, final String name, final Question<T> question) {
         try (Selector selector = config.sockets().openSelector()) {

@@ -23,7 +23,7 @@ final class LeaderSearch {
     private static final long MAX_PAUSE_NS = 50_000_000L;
 
     /**
-     * Number of timeouts after which the connect timeout doubles. A frozen leader can cause two timeouts, and these must not slow down the
+     * Number of timeouts after which the connect timeout doubles. One frozen leader can cause two timeouts. These must not slow down the
      * search for the next leader.
      */
     private static final int LATE_PER_DOUBLING = 3;
@@ -56,9 +56,9 @@ final class LeaderSearch {
     }
 
     /**
-     * Records which node is named as the leader.
+     * Records which node the current node reports as the leader.
      *
-     * @return whether to connect to it at once; otherwise wait for news from the current node, or try another member
+     * @return whether to connect to it at once; if false, the client waits for a new hint from the current node, or tries another member
      */
     boolean onHint(final MemberAddress address, final long nowNs) {
         final boolean dead = address.equals(failed) && nowNs - failedNs < AVOID_NS;
@@ -70,18 +70,18 @@ final class LeaderSearch {
         return true;
     }
 
-    /** A node could not be reached, or became silent. */
+    /** Called when a node could not be reached, or stopped answering. */
     void onFailed(final MemberAddress address, final long nowNs) {
         failed = address;
         failedNs = nowNs;
     }
 
-    /** A node has not answered the handshake in time. */
+    /** Called when a node has not answered the handshake in time. */
     void onLate() {
         lateCount = Math.min(lateCount + 1, MOST_DOUBLINGS * LATE_PER_DOUBLING);
     }
 
-    /** A suitable node has answered the handshake. */
+    /** Called when the leader, or a node chosen for queries, has answered the handshake. */
     void onWelcomed() {
         lateCount = 0;
     }
@@ -92,12 +92,12 @@ final class LeaderSearch {
         return firstNs > (Long.MAX_VALUE >> MOST_DOUBLINGS) ? firstNs : firstNs << doublings;
     }
 
-    /** A node answered, but knows no leader that can be reached. */
+    /** Called when a node has answered, but knows no leader that can be reached. */
     void onFruitless() {
         hintsFollowed = 0;
     }
 
-    /** The leader was found and has answered. */
+    /** Called when the leader was found and has answered. */
     void onFound() {
         hintsFollowed = 0;
         attempts = 0;
@@ -105,7 +105,10 @@ final class LeaderSearch {
         failed = null;
     }
 
-    /** Returns the time to wait before the next attempt: 0 until each member was tried, then a little more each time. */
+    /**
+     * Returns the time to wait before the next attempt. The client pauses only after it has tried all members, and each pause is longer
+     * than the last, up to a limit.
+     */
     long pauseNs() {
         if (hint != null || attempts < members.size()) {
             return 0;

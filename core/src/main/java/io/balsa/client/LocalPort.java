@@ -25,12 +25,12 @@ public interface LocalPort {
      * Connects a client.
      *
      * @param sendBytes number of bytes that the client wants to write at once
-     * @param wakeClient ends the current or the next wait of the client's thread
+     * @param wakeClient wakes the client's thread; if the thread is not waiting, its next wait must end at once
      * @return null if the node has closed the port
      */
     @Nullable
     Link connect(int sendBytes, Runnable wakeClient);
 
-    /** Returns whether the calling thread serves this port. Such a thread must not wait for the node. */
+    /** Returns whether the calling thread serves this port. That thread must not wait for the node. */
     boolean isOnNodeThread();
 }

@@ -20,8 +20,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to the leader, or to one of a few chosen nodes. It finds the node, detects if the connection is lost or the node is silent,
- * and then finds the next one.
+ * A connection to the leader, or to one of the nodes chosen for queries. This class finds the node. If the connection is lost or the node
+ * stops answering, it finds the next node.
  *
  * <pre>
  *              address known   connected         welcomed as wanted
@@ -34,24 +34,24 @@ import org.jspecify.annotations.Nullable;
  *      +----------------------+----------------+---------------+-------------+
  * </pre>
  *
- * <p>With a node of the same process, the handshake starts at once. While the client looks for the leader, it stays connected to a follower
- * for a moment, because the follower reports a new leader immediately.
+ * <p>With a node of the same process, the handshake starts at once. If a follower knows no leader, the client stays connected to it for a
+ * moment. The follower reports a new leader as soon as there is one.
  *
  * <p>Threading: one owner. Ownership: buffers given to the listener are borrowed.
  */
 final class MemberConnection implements AutoCloseable {
     /** Events for the owner. */
     interface Listener {
-        /** The leader, or a chosen node, has accepted the client. */
+        /** Called when the leader, or a chosen node, has accepted the client. */
         void onFound();
 
-        /** The connection is lost, or the node is no longer the leader. Requests sent to it may be lost. */
+        /** Called when the connection is lost or the node is no longer the leader. Requests sent to that node may be lost. */
         void onLost();
 
         /**
          * Receives a message that the connection does not handle itself.
          *
-         * @param offset offset of the block
+         * @param offset offset of the SBE block of the message
          * @param length length of the block and the bytes after it
          * @return false if the message is invalid
          */
@@ -168,8 +168,8 @@ final class MemberConnection implements AutoCloseable {
     }
 
     /**
-     * Writes as much of the send buffer as the socket accepts. This continues even if the node is no longer the leader, and will reject the
-     * requests. If the bytes stayed in the buffer, the selector would report a writable socket again and again.
+     * Writes as much of the send buffer as the socket accepts. It also writes to a node that is no longer the leader, although that node
+     * will reject the requests. If the bytes stayed in the buffer, the selector would report a writable socket again and again.
      */
     void flush(final long currentNs) {
         final boolean isOpen = phase != Phase.PAUSING && phase != Phase.LOOKING_UP && phase != Phase.CONNECTING;
@@ -186,7 +186,7 @@ final class MemberConnection implements AutoCloseable {
         }
     }
 
-    /** The node reports that it is no longer the leader. It may soon name the new one. */
+    /** Called when the node reports that it is no longer the leader. The node may soon report the new leader. */
     void onNotLeader(final long currentNs) {
         if (phase == Phase.UP) {
             nowNs = currentNs;
@@ -294,7 +294,7 @@ final class MemberConnection implements AutoCloseable {
         }
         final WrongPort wrong = phase == Phase.GREETING ? connection.wrongPort() : null;
         if (wrong != null) {
-            // Another member may still accept this client, for example while a cluster changes to TLS or back.
+            // Another member may still accept this client, for example while a cluster turns TLS on or off.
             final MemberAddress node = Objects.requireNonNull(address);
             onRefused(wrong.isFinalFor(config) && problems.areWrongPorts(config.members(), node), wrong.text());
             problems.markWrongPort(node);
@@ -328,8 +328,8 @@ final class MemberConnection implements AutoCloseable {
     }
 
     /**
-     * Passes on an answer. The search ends with the first answer, not with the handshake, because the node may still disconnect after the
-     * handshake.
+     * Passes an answer to the listener. Only the first answer ends the search for the leader. The handshake is not enough, because the node
+     * may still disconnect after it.
      */
     private boolean onAnswer(
             final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {
@@ -413,8 +413,8 @@ final class MemberConnection implements AutoCloseable {
     }
 
     /**
-     * Handles a rejection. Before the first successful connection, it is reported to the caller as an error. Later, the client just tries
-     * another node.
+     * Handles a rejection. A mismatch of cluster, version or port throws an exception, but only if the client has never found a leader. In
+     * all other cases, the client just tries another node.
      */
     private void onRefused(final boolean isMismatch, final String text) {
         fail("refused: " + text, nowNs);
@@ -454,7 +454,7 @@ final class MemberConnection implements AutoCloseable {
         }
     }
 
-    /** Leaves a node, for example because it does not answer requests, and tries the next one. */
+    /** Disconnects from a node, for example because it does not answer requests, and tries the next one. */
     void fail(final @Nullable String problem, final long currentNs) {
         nowNs = currentNs;
         final MemberAddress failed = address;

@@ -7,12 +7,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads the addresses of the other members, which a node sends with its welcome, and again after a change. */
+/** Reads the addresses of the other members. A node sends them in its welcome message, and again whenever they change. */
 final class MemberList {
     private MemberList() {}
 
     /**
-     * Returns the client addresses by node id. Returns none for a node of an older release, and skips invalid ones.
+     * Returns the client addresses by node id. Skips invalid addresses. The map is empty if the node runs an older release.
      *
      * @param welcome the message; the caller has already read the leader's address from it
      * @param end offset of the end of the message
@@ -52,7 +52,7 @@ final class MemberList {
                     Integer.valueOf(member.substring(0, idLength)),
                     MemberAddress.parse(member.substring(idLength + 1)));
         } catch (final IllegalArgumentException e) {
-            // The client has other addresses: its own, and that of the leader.
+            // Skip this member. The client still has the addresses from its settings, and the address of the leader.
         }
     }
 }

@@ -21,7 +21,7 @@ final class MessageReader {
         /**
          * Handles a message.
          *
-         * @param offset offset of the block
+         * @param offset offset of the SBE block of the message
          * @param length length of the block and the bytes after it
          * @return false if the message is invalid
          */
@@ -49,7 +49,7 @@ final class MessageReader {
      * @throws IOException if the bytes are damaged, or a message is invalid
      */
     void read() throws IOException {
-        // Earlier frames may be left if the user's code threw an exception.
+        // The buffer may still contain frames from an earlier call, if the user's code threw an exception then.
         int length = received.next();
         while (length > 0) {
             final int offset = received.offset();

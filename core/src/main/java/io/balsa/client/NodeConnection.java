@@ -24,8 +24,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's connection to a node, with its buffers: a socket, or memory if the node runs in the same process. The object is reused for the
- * next node.
+ * A client's connection to a node, with its buffers. It uses a socket, or memory if the node runs in the same process. The object is reused
+ * for the next node.
  *
  * <p>Threading: one owner.
  */
@@ -109,7 +109,10 @@ final class NodeConnection implements AutoCloseable {
         return receiveBuffer.fill(link());
     }
 
-    /** Returns why the port cannot serve this client, or null if it has not said so. Valid only before the first message of a connection. */
+    /**
+     * Returns why the port cannot serve this client, or null if the received bytes show no such problem. Valid only before the first
+     * message of a connection.
+     */
     @Nullable
     WrongPort wrongPort() {
         final DirectBuffer bytes = receiveBuffer.buffer();
@@ -128,7 +131,7 @@ final class NodeConnection implements AutoCloseable {
         sendBuffer.flush(link());
     }
 
-    /** Sets the events that the selector waits for: the connection, bytes to read, and room to write if bytes wait to be sent. */
+    /** Sets the events that the selector waits for: connect or read, and also write if there are unsent bytes. */
     void updateInterest() {
         final Link current = link;
         if (current != null) {
@@ -157,7 +160,7 @@ final class NodeConnection implements AutoCloseable {
             try {
                 // The selector keeps the file descriptor open until it has processed the cancelled keys.
                 selector.selectNow();
-                // This call may have consumed a wakeup, perhaps because another thread has queued a request.
+                // selectNow may have consumed the wakeup from a thread that has queued a request. So repeat the wakeup.
                 selector.wakeup();
             } catch (final IOException e) {
                 throw new ClientException("selector failed: " + e.getMessage(), e);

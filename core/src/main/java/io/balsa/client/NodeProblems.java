@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The problems of a client with the nodes that it tried, for messages.
+ * Records the problems that a client had with the nodes it tried. Error messages list them.
  *
  * <p>Threading: one owner.
  */
@@ -25,7 +25,7 @@ final class NodeProblems {
         wrongPorts.remove(node);
     }
 
-    /** A suitable node was found. */
+    /** Called when a suitable node was found. */
     void onFound() {
         byNode.clear();
         wrongPorts.clear();
@@ -36,12 +36,12 @@ final class NodeProblems {
         wrongPorts.add(node);
     }
 
-    /** Returns whether the last problem with each of some nodes, except one, was a {@link WrongPort}. */
+    /** Returns whether the last problem with each of the given nodes was a {@link WrongPort}. Ignores the node {@code except}. */
     boolean areWrongPorts(final List<MemberAddress> nodes, final MemberAddress except) {
         return nodes.stream().allMatch(node -> node.equals(except) || wrongPorts.contains(node));
     }
 
-    /** Returns the last problem so far; empty if there was none. */
+    /** Returns the most recent problem; empty if there was none. */
     String last() {
         return last;
     }

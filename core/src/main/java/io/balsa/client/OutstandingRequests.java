@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Answers may arrive in any order. Memory is freed in order, starting with the oldest request. A request is "in doubt" if a node may
- * have executed it, or may still do so. The copy sent on the current connection is tracked separately from earlier copies, because a
- * rejection applies only to the current copy.
+ * have executed it, or may still do so. A request may be sent several times, on different connections. A rejection applies only to the copy
+ * on the current connection, so this copy is tracked separately.
  *
  * <p>Threading: one owner. Ownership: this object owns its memory.
  */
@@ -104,7 +104,7 @@ final class OutstandingRequests {
         return sentCount;
     }
 
-    /** Returns the number of consecutive unanswered requests, from the oldest one on. */
+    /** Returns the number of consecutive unanswered requests, starting with the oldest one. */
     int leadingCount() {
         int count = 0;
         while (isUnanswered(oldest + count)) {
@@ -143,8 +143,8 @@ final class OutstandingRequests {
     }
 
     /**
-     * Finds room for the frame of the request {@link #next}; {@link #commit} adds it. If the frame is larger than the memory, the memory
-     * grows as soon as it is empty.
+     * Finds room for the frame of the request {@link #next}; {@link #commit} adds it. If the frame is larger than the whole buffer, it must
+     * wait until the buffer is empty. The buffer then grows.
      *
      * @throws OutOfMemoryError if the memory cannot grow; nothing has changed
      * @param window maximum number of requests from the oldest unanswered one to the new one, inclusive
@@ -194,7 +194,8 @@ final class OutstandingRequests {
     }
 
     /**
-     * Copies the requests that are to be sent, oldest first, until the send buffer is full or {@link #sentCount} has reached a limit.
+     * Copies unsent requests to the send buffer, oldest first. Stops when that buffer is full, or when {@link #sentCount} reaches
+     * {@code mostSent}.
      *
      * @return number of requests copied
      */
@@ -244,8 +245,8 @@ final class OutstandingRequests {
 
     /** Marks every unanswered request of a lost connection to be sent again, in order. */
     void rewind(final SendBuffer lost) {
-        // Check all requests, not only those before {@code nextToSend}: if another connection was lost before, that is
-        // already the oldest request.
+        // Check all requests, not only those before nextToSend. If another connection was lost earlier, nextToSend was
+        // already reset to the oldest request.
         for (long sequence = oldest; sequence < next; sequence++) {
             final int slot = slot(sequence);
             if (carriers[slot] == lost) {

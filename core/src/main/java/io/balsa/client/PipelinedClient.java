@@ -26,8 +26,8 @@ import org.agrona.concurrent.SystemNanoClock;
  * exactly once (Raft dissertation, section 6.3). Unanswered queries are simply repeated. Commands that are outstanding at the same time are
  * applied in the order of their sequences.
  *
- * <p>Each request has a deadline. If the deadline passes or the cluster has evicted the session, the handler gets a status that means "not
- * applied" if that is certain. Otherwise it gets {@link ResponseStatus#OUTCOME_UNKNOWN}.
+ * <p>Each request has a deadline. A request fails if its deadline passes, or if the cluster has evicted the session. If the command was
+ * certainly not applied, the handler gets a status that says so. Otherwise it gets {@link ResponseStatus#OUTCOME_UNKNOWN}.
  *
  * <p>Threading: one thread, except {@link #wakeup}. Ownership: offered buffers are borrowed for the call and copied.
  */
@@ -147,7 +147,8 @@ public final class PipelinedClient implements AutoCloseable {
      * Sends the offered requests, reads the answers and calls the handler; never blocks.
      *
      * @return number of requests whose result was reported
-     * @throws ConnectionRefusedException if no leader was ever found and a node rejects this client; the next poll tries the next node
+     * @throws ConnectionRefusedException if a node rejects this client before the client has found its first leader; the next poll tries
+     *     the next node
      */
     public int poll() {
         enter();
@@ -206,7 +207,10 @@ public final class PipelinedClient implements AutoCloseable {
         return leader.nodeId();
     }
 
-    /** Returns how often a leader was found: 1 for the first one, plus 1 for each change and each broken connection. */
+    /**
+     * Returns how often the client has connected to a leader. This counts the first leader, each change of the leader, and each
+     * reconnection.
+     */
     public long leadersFound() {
         return leader.found();
     }
@@ -226,14 +230,16 @@ public final class PipelinedClient implements AutoCloseable {
         }
     }
 
-    /** Like {@link #offerCommand(DirectBuffer, int, int)}. No deadline may be earlier than that of the previous command. */
+    /** Like {@link #offerCommand(DirectBuffer, int, int)}. The deadline must not be earlier than the deadline of the previous command. */
     long offerCommand(final DirectBuffer buffer, final int offset, final int length, final long deadlineNs) {
         return closed
                 ? NOT_CONNECTED
                 : added(commands.offer(buffer, offset, length, deadlineNs), commands.unsentBytes());
     }
 
-    /** Like {@link #offerQuery(DirectBuffer, int, int, ReadMode)}. No deadline may be earlier than that of the previous query. */
+    /**
+     * Like {@link #offerQuery(DirectBuffer, int, int, ReadMode)}. The deadline must not be earlier than the deadline of the previous query.
+     */
     long offerQuery(
             final DirectBuffer buffer, final int offset, final int length, final ReadMode mode, final long deadlineNs) {
         return closed
@@ -241,7 +247,7 @@ public final class PipelinedClient implements AutoCloseable {
                 : added(queries.offer(buffer, offset, length, mode, deadlineNs, nowNs), queries.unsentBytes());
     }
 
-    /** Returns whether the leader could not open a session because its disk is full. It still answers queries. */
+    /** Returns whether the leader could not open a session because its disk is full. That leader still answers queries. */
     boolean isDiskFull() {
         return commands.isDiskFull();
     }
@@ -261,7 +267,7 @@ public final class PipelinedClient implements AutoCloseable {
         return commands.isInDoubt(sequence);
     }
 
-    /** Returns why a request could not be sent in time, for messages. */
+    /** Returns why a request could not be sent in time. Error messages use this text. */
     String whyNotSent() {
         final String timeout = "timeoutMs=" + TimeUnit.NANOSECONDS.toMillis(config.requestTimeoutNs());
         if (isDiskFull()) {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * If {@link ClientConfig#readers} names nodes, queries go to one of these "chosen nodes" on a separate connection. If no chosen node
  * answers, they go to the leader.
  *
- * <p>If a connection is lost, its unanswered queries are sent again, to the node that now serves queries. If a chosen node is slow, the
- * client sends its queries to the leader as well, and uses the first answer.
+ * <p>If a connection is lost, its unanswered queries are sent again, to the node that now serves queries. If a chosen node does not answer
+ * in time, the client disconnects from it and sends the queries to another node.
  *
  * <p>Threading: one owner. Ownership: offered buffers are borrowed and copied.
  */
@@ -40,7 +40,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     private long nowNs;
     /** Number of queries that the chosen node has not answered yet. */
     private int owed;
-    /** Time since which the chosen node has had queries, but has not answered any. */
+    /** Time when the client started to wait for the next answer from the chosen node. */
     private long owedSinceNs;
 
     /** Whether queries now go to a different node than before, which may have smaller limits or an older release. */
@@ -60,9 +60,9 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Creates the handler for one kind of queries: local ones, or all others.
+     * Creates an instance for one kind of query: either local queries, or all other queries.
      *
-     * @param readers nodes that answer them, tried in this order; empty for the leader
+     * @param readers nodes that answer the queries, tried in this order; empty for the leader
      * @param firstSequence sequence of the first query
      */
     QueryRequests(
@@ -101,8 +101,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         if (length > way.maxCommandBytes()) {
             throw new CommandTooLargeException(length, way.maxCommandBytes());
         }
-        // The first release knows only linearizable queries. So all queries are sent as linearizable ones, which are
-        // always fresh enough.
+        // The first release knows only linearizable queries. So such a node gets every query as a linearizable one,
+        // whose answer is always fresh enough.
         final boolean isPlain = mode == ReadMode.LINEARIZABLE || way.isFirstRelease();
         final int frameLength =
                 (isPlain ? RequestEncoder.QUERY_HEAD_LENGTH : RequestEncoder.RELAXED_QUERY_HEAD_LENGTH) + length;
@@ -161,7 +161,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         } while (way.isUp() && way.sendBuffer().isEmpty() && requests.unsentBytes() > 0 && !isHeldBack);
     }
 
-    /** Returns how long the client may wait for an event before it must call {@link #poll} again, at most {@code mostNs}. */
+    /** Returns how long the client may wait before it must call {@link #poll} again. The result is at most {@code mostNs}. */
     long untilDueNs(final long mostNs) {
         long dueNs = mostNs;
         if (requests.size() > 0) {
@@ -196,14 +196,14 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         isWayNew = true;
     }
 
-    /** The connection to the chosen node is lost, and so are its queries. */
+    /** Called when the connection to the chosen node is lost. Its unanswered queries are sent again. */
     @Override
     public void onLost() {
         owed = 0;
         askAgain(reader);
     }
 
-    /** The connection to the leader is lost, and so are its queries. */
+    /** Called when the connection to the leader is lost. Its unanswered queries are sent again. */
     void onLeaderLost() {
         askAgain(leader);
     }
@@ -231,7 +231,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Returns the connection for queries. Returns null while the client tries the chosen nodes for the first time: queries wait until then.
+     * Returns the connection for queries. Returns null while the client tries the chosen nodes for the first time: queries wait until that
+     * attempt has ended.
      */
     private @Nullable MemberConnection way() {
         if (reader != null && (reader.isUp() || reader.problems().last().isEmpty())) {
@@ -251,8 +252,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
 
     /**
      * Fails the queries that exceed the node's limit. The node would close the connection when it receives one of them, and later queries
-     * would never be sent. A node of an older release also closes the connection when it receives an unknown kind of query, so such queries
-     * are converted.
+     * would never be sent. Also converts queries for a node of the first release, which would close the connection on an unknown kind of
+     * query.
      */
     private void adaptToNode() {
         final MemberConnection way = way();
@@ -267,7 +268,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
                 tell(sequence, ResponseStatus.TOO_LARGE, text, 0, text.capacity());
             }
         }
-        // The handler may have sent requests and thereby found that the connection is broken.
+        // The connection may have changed: if the handler sent a request, the write may have failed.
         isWayNew = way() != way;
     }
 

@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends each query to a node that can answer it in its {@link ReadMode}. Most modes need the leader, or nodes that reach it.
+ * Sends each query to a node that can answer it in its {@link ReadMode}. Most modes need the leader, or a node that can reach the leader.
  *
  * <p>Local queries go to the nearest node and need no leader, so they must never wait for other queries. They have their own connection,
  * memory and sequence numbers. These are created with the first local query.
@@ -40,7 +40,10 @@ final class QueryRoutes implements AutoCloseable {
         current = new QueryRequests(config, cluster, handler, leader, selector, nowNs);
     }
 
-    /** See {@link PipelinedClient#offerQuery(DirectBuffer, int, int, ReadMode)}. No deadline may be earlier than that of the previous query. */
+    /**
+     * See {@link PipelinedClient#offerQuery(DirectBuffer, int, int, ReadMode)}. The deadline must not be earlier than the deadline of the
+     * previous query.
+     */
     long offer(
             final DirectBuffer buffer,
             final int offset,
@@ -66,7 +69,7 @@ final class QueryRoutes implements AutoCloseable {
         return current.size() + (local == null ? 0 : local.size());
     }
 
-    /** Returns the largest number of bytes that wait on one of the connections. */
+    /** Returns the number of unsent bytes of the connection that has the most. */
     int unsentBytes() {
         return Math.max(current.unsentBytes(), local == null ? 0 : local.unsentBytes());
     }

@@ -3,7 +3,7 @@ package io.balsa.client;
 /**
  * Limits the number of unanswered queries. The limit depends on the length of recent answers.
  *
- * <p>A node disconnects a client that has too many unread answers, and it can answer faster than a client reads. If the client then sent
+ * <p>A node can answer faster than a client reads, and it disconnects a client that has too many unread answers. If the client then sent
  * all its queries again, the node would disconnect it again, and most answers would be lost each time.
  *
  * <p>A long answer shrinks the window at once. Each shorter answer widens the window by one query, so the window doubles in each round

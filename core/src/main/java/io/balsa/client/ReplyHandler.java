@@ -3,16 +3,15 @@ package io.balsa.client;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives the result of each request of a {@link PipelinedClient}. It gets exactly one result for each sequence that an {@code offer}
- * returned, unless the client is closed first. {@link BalsaClient#offerCommand} also accepts a handler; its Javadoc describes the
- * differences.
+ * Receives the result of each request of a {@link PipelinedClient}. It gets exactly one result for each accepted request, unless the client
+ * is closed first. {@link BalsaClient#offerCommand} also accepts a handler; its Javadoc describes the differences.
  *
  * <p>Threading: called by {@link PipelinedClient#poll()} on the thread that polls. The handler may offer requests and close the client, but
  * must not poll. Ownership: the buffer is borrowed until the method returns.
  */
 public interface ReplyHandler {
     /**
-     * A command ended.
+     * Receives the result of a command.
      *
      * @param sequence the value that {@link PipelinedClient#offerCommand} returned
      * @param status {@link ResponseStatus#OK}: applied; the buffer holds the response. {@link ResponseStatus#REPLY_EVICTED} and
@@ -24,7 +23,7 @@ public interface ReplyHandler {
     void onCommandReply(long sequence, ResponseStatus status, DirectBuffer buffer, int offset, int length);
 
     /**
-     * A query ended.
+     * Receives the result of a query.
      *
      * @param sequence the value that {@link PipelinedClient#offerQuery} returned; queries and commands are numbered separately
      * @param status {@link ResponseStatus#OK}: the buffer holds the response. {@link ResponseStatus#QUERY_FAILED} and

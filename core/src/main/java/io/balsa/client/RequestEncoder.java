@@ -221,7 +221,7 @@ final class RequestEncoder {
     }
 
     /**
-     * Writes a query frame that is not {@linkplain ReadMode#LINEARIZABLE linearizable by messages}, without its checksum. The frame takes
+     * Writes a query frame without its checksum, for any mode other than {@link ReadMode#LINEARIZABLE}. The frame takes
      * {@link #RELAXED_QUERY_HEAD_LENGTH} bytes plus the query.
      */
     void relaxedQuery(

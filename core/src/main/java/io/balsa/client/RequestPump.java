@@ -34,7 +34,10 @@ final class RequestPump implements Runnable, ReplyHandler {
     private final RequestQueue newLocalQueries;
     private final CompletableFuture<Boolean> connected = new CompletableFuture<>();
     private final long connectDeadlineNs;
-    /** The maps never grow: a request that was passed to the client must not be lost for lack of memory. */
+    /**
+     * The two maps are large enough to never grow. If they had to grow without free memory, a request that was already passed to the client
+     * would be lost.
+     */
     private final Long2ObjectHashMap<Request> commands;
 
     private final Long2ObjectHashMap<Request> queries;
@@ -52,8 +55,8 @@ final class RequestPump implements Runnable, ReplyHandler {
     /**
      * Creates the pump.
      *
-     * @param endsWithoutLeader whether to stop if no leader is found within the request timeout, or if a node rejects the client before
-     *     that
+     * @param endsWithoutLeader whether to stop if no leader is found within the request timeout, or if a node rejects the client before a
+     *     leader is found
      */
     RequestPump(
             final ClientConfig config,
@@ -123,8 +126,8 @@ final class RequestPump implements Runnable, ReplyHandler {
             try {
                 goesOn = step();
             } catch (final OutOfMemoryError e) {
-                // Callers wait for their futures without a time limit. Retry until the heap has room for the
-                // exceptions.
+                // Callers wait for their futures without a time limit. So retry until the heap has room for the
+                // exceptions that complete these futures.
                 closed = true;
             }
         }
@@ -175,7 +178,7 @@ final class RequestPump implements Runnable, ReplyHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        // Remove the request last: even if an exception is thrown here, it is completed later.
+        // Remove the request from the map last. If an exception is thrown here, it can still be completed later.
         final Request request = commands.get(sequence);
         switch (status) {
             case OK -> request.answer(buffer, offset, length);
@@ -265,7 +268,7 @@ final class RequestPump implements Runnable, ReplyHandler {
         }
     }
 
-    /** Returns the time of the next check: at the latest, the deadline of the first command or query that is still queued. */
+    /** Returns when the pump must run again. This is no later than the deadline of the first request in each queue. */
     private long nextDeadlineNs() {
         long nextNs = clock.nanoTime() + MAX_WAIT_NS;
         if (!connected.isDone()) {
@@ -298,8 +301,8 @@ final class RequestPump implements Runnable, ReplyHandler {
     }
 
     /**
-     * Passes queued requests to the client, but only a limited number. If a request is rejected, its caller may retry at once. The client
-     * must also poll, to notice that the leader has room again.
+     * Passes queued requests to the client, but only a limited number. The caller of a rejected request may retry at once, so the queue
+     * might never become empty. The client would then never poll, and would not notice that the leader has room again.
      */
     private void offerAll(final RequestQueue queue) {
         for (int taken = 0; taken <= config.maxOutstanding(); taken++) {
@@ -388,7 +391,10 @@ final class RequestPump implements Runnable, ReplyHandler {
         }
     }
 
-    /** Hold the lock only for this call. Code chained to a request may wait for another thread that also calls this method. */
+    /**
+     * Takes the next request, and holds the lock only while doing so. Code chained to a request may wait for another thread that also calls
+     * this method.
+     */
     private static @Nullable Request takeNext(final RequestQueue queue) {
         synchronized (queue) {
             return queue.poll();

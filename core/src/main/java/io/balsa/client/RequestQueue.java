@@ -46,9 +46,7 @@ final class RequestQueue {
         return true;
     }
 
-    /**
-     * Adds a request even if the queue is full. Only the thread that empties the queue may call this, because it must not wait for itself.
-     */
+    /** Adds a request even if the queue is full. This is for threads that must not wait, such as the thread that empties the queue. */
     void add(final Request request) {
         places.takeOne();
         push(request);

@@ -24,8 +24,8 @@ public enum ResponseStatus {
     SHUTTING_DOWN(8),
     /**
      * The result is unknown. The client itself sets this status if no answer arrived in time, or if the session was lost while a command
-     * was unanswered. The command may or may not have been applied. A node sends this status only for a change of the cluster that may or
-     * may not take effect; the message has the reason.
+     * was unanswered. The command may or may not have been applied. A node sends this status only if it does not know whether a change of
+     * the members or the leader will take effect. The message then has the reason.
      */
     OUTCOME_UNKNOWN(9),
     /**
@@ -47,9 +47,9 @@ public enum ResponseStatus {
     /** The cluster cannot be changed at the moment, for example because another change is in progress. Nothing changed; try again later. */
     CHANGE_DELAYED(13),
     /**
-     * The state of the node may be older than the query allows, and the node could not catch up. If there is a leader, the client sends the
-     * query to it before it reports this status. Ask again later, or allow a higher age. A node that is loading a snapshot rejects all
-     * local queries with this status.
+     * The state of the node may be older than the query allows, and the node could not catch up. If there is a leader, the client first
+     * tries the query on the leader, and only then reports this status. Ask again later, or allow a higher age. A node that is loading a
+     * snapshot rejects all local queries with this status.
      */
     TOO_OLD(14);
 

@@ -3,8 +3,8 @@ package io.balsa.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prevents a client from using the session of another user. A {@link ClientPort} asks it before a connection opens a session, and before it
- * uses one for the first time.
+ * Prevents a client from using the session of another user. A {@link ClientPort} asks the guard before a connection opens a session. It
+ * also asks before a connection uses a session for the first time.
  *
  * <p>The user of a connection is the name in its certificate. Without a certificate, the name is empty. Threading: the node's duty cycle.
  */
@@ -37,11 +37,14 @@ public interface SessionGuard {
         LATER
     }
 
-    /** Returns the owner for the entry that opens a session of this user, or null if the session has no owner. */
+    /** Returns the owner to record in the log when this user opens a session. Returns null if the session gets no owner. */
     @Nullable
     String ownerFor(String user);
 
-    /** Returns false while the cluster is starting to record the owners of sessions. A session with an owner must wait until then. */
+    /**
+     * Returns whether a session with an owner can be opened now. Returns false while the cluster is still enabling owners; the request must
+     * then wait.
+     */
     boolean canOpenOwned();
 
     /** Decides whether a user may send commands in a session, or close it. */

@@ -6,8 +6,8 @@ package io.balsa.client;
  * <p>A ping is due if either side was silent for the ping interval. So a client that only receives data also sends pings, which tell the
  * node that the client is alive.
  *
- * <p>On a slow network, a long request may take longer than the timeout, and the ping waits behind it. So the node is also considered alive
- * if a full connection has room again: the node must have received some bytes.
+ * <p>On a slow network, a long request may take longer than the timeout, and the ping waits behind it. So the node also counts as alive if
+ * a full socket accepts bytes again. This shows that the node has received some bytes.
  *
  * <p>Threading: one owner.
  */
@@ -37,7 +37,7 @@ final class SilenceTimer {
     }
 
     /**
-     * The client has written to the connection.
+     * Called after the client has written to the connection.
      *
      * @param count number of bytes that the connection accepted
      * @param left number of bytes for which it had no room
@@ -50,7 +50,8 @@ final class SilenceTimer {
     }
 
     /**
-     * The client sends a ping. If it does not fit into a full buffer, call this anyway: a full buffer means that the node is not reading.
+     * Called when the client sends a ping. Call this even if the ping does not fit into the buffer: a full buffer means that the node is
+     * not reading.
      */
     void onPing(final long nowNs) {
         isPinging = true;

@@ -6,8 +6,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests a snapshot from the current leader that contains everything acknowledged so far. If the leader changes, the request is sent
- * again; an extra snapshot does no harm.
+ * Asks the current leader to take a snapshot. The snapshot contains everything that was acknowledged so far. If the leader changes, the
+ * request is sent again; an extra snapshot does no harm.
  *
  * <p>Threading: any thread; the call blocks.
  */

@@ -1,11 +1,11 @@
 package io.balsa.client;
 
 /**
- * Members whose state differs from this node's state, although they have applied the same entries.
+ * Describes the members whose state differs from this node's state, although they have applied the same entries.
  *
  * @param members number of these members, normally 0
  * @param equalIndex last index at which the states were equal, 0 if they were not compared before
- * @param differentIndex first index at which they differed, 0 if there is no difference. The entry that caused it is between
+ * @param differentIndex first index at which they differed, 0 if there is no difference. The entry that caused the difference is between
  *     {@code equalIndex} (exclusive) and this index (inclusive)
  */
 public record StateDifference(int members, long equalIndex, long differentIndex) {

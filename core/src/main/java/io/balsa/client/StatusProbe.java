@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Requests the status of one node over a separate connection. Works whether or not the cluster has a leader.
  *
- * <p>{@link #ask(String, long, Duration)} sends a single request. To send requests repeatedly, keep a probe object: it keeps its
- * connection, which saves the node the work of accepting a new one each time.
+ * <p>{@link #ask(String, long, Duration)} sends a single request. To send requests repeatedly, reuse a probe object. It keeps its
+ * connection open, so the node does not have to accept a new one each time.
  *
  * <p>Threading: one thread at a time; the calls block.
  */
@@ -79,7 +79,8 @@ public final class StatusProbe implements AutoCloseable {
      *
      * @param address client address of the node, {@code host:port}
      * @param clusterId id of the expected cluster, 0 for any
-     * @throws IllegalArgumentException if the text is not an address, or {@link TlsConfig#ofSystemProperties} is wrong
+     * @throws IllegalArgumentException if the text is not an address, or the system properties for {@link TlsConfig#ofSystemProperties} are
+     *     invalid
      * @throws ClientException if the system cannot open a selector
      */
     public static StatusProbe of(final String address, final long clusterId) {
@@ -135,7 +136,8 @@ public final class StatusProbe implements AutoCloseable {
     /**
      * Requests a snapshot that contains everything the cluster has acknowledged so far. Does not wait until the snapshot is written.
      *
-     * @param timeout time for the node to ask the leader for the commit index and to apply the log up to it, 1 ms to 1 day
+     * @param timeout time limit, 1 ms to 1 day. In this time, the node must get the commit index from the leader and apply the log up to
+     *     that index
      * @return index of the snapshot, as in {@link SnapshotPromise#index}
      * @throws RequestRejectedException if this client may not administer the cluster, see {@link #credentials}
      * @throws ClientException if the node does not answer in time, knows no leader, or cannot reach it; the message has the reason
@@ -198,8 +200,8 @@ public final class StatusProbe implements AutoCloseable {
 
     /**
      * Sends the request. Repeats it on a new connection in two cases. First, the node has closed the old connection, because it was idle or
-     * the node was restarted. Second, the node sent nothing on a new connection: perhaps it does not use TLS yet, and the next connection
-     * may be plain.
+     * the node was restarted. Second, the node sent nothing on a new connection. Perhaps the node does not use TLS yet; if TLS is optional,
+     * the next connection does not use it.
      */
     private void askAgainIfCut(final long deadlineNs, final Runnable question, final BooleanSupplier isAnswered)
             throws IOException {

@@ -17,8 +17,8 @@ import io.balsa.monitoring.TimeDistribution;
  * @param commitIndex highest index known to be committed
  * @param appliedIndex highest index applied
  * @param snapshotIndex index of the newest complete snapshot, 0 for none
- * @param failedSnapshotIndex index of the last failed snapshot; 0 if none has failed since one was requested. A later snapshot does not
- *     reset it, so compare it with {@code snapshotIndex}
+ * @param failedSnapshotIndex index of the last failed snapshot; 0 if none has failed since the last request for a snapshot. A later
+ *     successful snapshot does not reset this value, so compare it with {@code snapshotIndex}
  * @param syncMode when the node syncs log writes to disk
  * @param processId process id in the operating system
  * @param uptimeMs time since the start, in milliseconds
@@ -42,9 +42,8 @@ import io.balsa.monitoring.TimeDistribution;
  *     separately
  * @param commandVersion active version of commands, according to the entries that the node has applied
  * @param newestCommandVersion newest version of commands that the node supports. A new version becomes active once all members support it
- * @param commitTimes commit latencies: how long it took until a majority had stored each command, measured by this node while it was the
- *     leader
- * @param syncTimes times of the log syncs
+ * @param commitTimes commit latencies: the time until a majority had stored a command. The node measures them only while it is the leader
+ * @param syncTimes durations of the log syncs
  * @param stateAgeNs time since the node's state was last known to be up to date, in nanoseconds; -1 if not known
  * @param stateDifference members whose state differs from this node's state
  * @param zone zone of the node, 0 for none
@@ -95,7 +94,10 @@ public record StatusReport(
         boolean isWitness,
         int voterCount,
         int witnessCount) {
-    /** Creates the report of a full node, without log origin, command versions, times, state differences, zones or voters. */
+    /**
+     * Creates the report of a node that is not a witness. Log origin, command versions, times, state differences, zones and voters are left
+     * empty.
+     */
     public StatusReport(
             final long clusterId,
             final int nodeId,

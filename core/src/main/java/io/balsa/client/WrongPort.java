@@ -1,6 +1,6 @@
 package io.balsa.client;
 
-/** The reason why a port cannot serve this client. The first answer of the port shows it. */
+/** The reason why a port cannot serve this client. The client detects it from the first bytes that it receives. */
 enum WrongPort {
     NEEDS_TLS(
             "the node requires TLS, and this client has connected without it; set tls.mode and the"

@@ -5,18 +5,20 @@
  * {@link io.balsa.client.PipelinedClient}, which a single thread polls. {@code PipelinedClient} keeps many requests outstanding and
  * allocates no memory for them.
  *
- * <p>A client in the same process as a node reaches it through memory ({@link io.balsa.client.ClientConfig.LocalNode}). Two in-memory pipes replace the
- * socket; everything else is the same. If another node becomes leader, the client connects to that one over the network.
+ * <p>A client in the same process as a node reaches that node through memory ({@link io.balsa.client.ClientConfig.LocalNode}). Two
+ * in-memory pipes replace the socket; everything else is the same. If another node becomes leader, the client connects to that one over the
+ * network.
  *
  * <p>Each command is applied exactly once (Raft dissertation, section 6.3). A client opens a session through the log and numbers its
  * commands. If the leader changes, the client sends the unanswered commands again, with the same session and numbers. The replicated
- * session table recognizes repeated commands and returns the earlier response. The result is unknown after a deadline, a close or an
- * interrupt, or if the cluster has dropped the session. It is also unknown if the next leader has no room for the command.
+ * session table recognizes repeated commands and returns the earlier response. The result of a command is unknown if its deadline passes,
+ * the client is closed, or the caller is interrupted. It is also unknown if the cluster has evicted the session, or if the next leader has
+ * no room for the repeated command.
  *
  * <p>The commands of a session keep their order. A leader accepts commands only if there is no gap in their numbers
  * ({@link io.balsa.gateway.CommandOrder}), and only from the newest connection of the session.
  *
- * <p>Queries go to the leader, or to other nodes that the user has chosen. A follower first asks the leader for the commit index, and
+ * <p>Queries go to the leader, or to other nodes that the user has chosen. A follower first asks the leader for the commit index. It
  * answers when it has applied the log up to that index (section 6.4). So every read reflects all commands that were acknowledged before it,
  * on any node. With another {@link io.balsa.client.ReadMode}, a node may answer without asking other nodes.
  *
