@@ -24,12 +24,12 @@ import java.util.function.IntPredicate;
  *   socket <------------------- ReplyWriter <- ReplyRouter <- EgressRing
  * </pre>
  *
- * <p>The gateway registers its sockets with a selector that its owner runs. The attachment of each key is a {@code Consumer<SelectionKey>}.
- * The owner must call it if the key is ready.
+ * <p>The gateway registers its sockets with a selector. The owner of the gateway runs this selector. The attachment of each key is a
+ * {@code Consumer<SelectionKey>}. The owner must call this attachment when the key is ready.
  *
- * <p>If bytes are not a valid frame, or a frame has invalid content, the gateway counts that and closes the connection. Other connections
- * are not affected. If the ingress ring is full, the gateway stops reading the connections that need room. A client that does not read its
- * answers is disconnected.
+ * <p>If bytes are not a valid frame, or a frame has invalid content, the gateway counts the error and closes the connection. Other
+ * connections are not affected. If the ingress ring is full, the gateway stops reading each connection whose next request does not fit. A
+ * client that does not read its answers is disconnected.
  *
  * <p>Threading: one thread calls {@link #doWork}, the attachments and {@link #close}; it allocates nothing per request.
  */
@@ -107,8 +107,8 @@ public final class ClientGateway implements ClientPort {
 
     @Override
     public int takeIn() {
-        // The first cycle sets the time. Before that, every new connection would seem to have been silent for a long
-        // time.
+        // Accept no client before the first doWork has set the time. Its connection would seem to have been silent for
+        // a long time.
         return started ? localAcceptor.poll() : 0;
     }
 
@@ -199,7 +199,7 @@ public final class ClientGateway implements ClientPort {
 
     private boolean isSilent(final GatewayConnection connection, final long nowNs) {
         if (connection.isReadPaused()) {
-            // The node itself has not read for a while, so the client may have sent something.
+            // The node has paused reading, so it cannot know whether the client is silent.
             return false;
         }
         final boolean open = connection.state() == GatewayConnection.State.OPEN;

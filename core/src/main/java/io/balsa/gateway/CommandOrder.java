@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>The node accepted a command and then lost its leadership, and perhaps the log entry. Later it became leader again.
  * </ul>
  *
- * <p>After a gap, the node accepts a command only if its acknowledged sequence shows that the client knows the result of every command in
- * the gap. It rejects all other commands, and the client starts again on a new connection. The node does not close the old connection, so
- * the client gets an answer to each command that it has already sent. Otherwise, the client would have to send these commands again. If the
- * node then had no room for the repeated commands, their result would be unknown.
+ * <p>After a gap, the node accepts a command only if the client knows the result of every command in the gap. The acknowledged sequence in
+ * the command shows this. The node rejects all other commands, and the client starts again on a new connection. The node does not close the
+ * old connection, so the client gets an answer to each command that it has already sent. Without these answers, the client would not know
+ * whether the commands were appended. If the node then had no room for the repeated commands, their result would stay unknown.
  *
  * <p>Threading: one owner. Allocates memory when a connection slot is used for the first time.
  */

@@ -98,8 +98,8 @@ final class ConnectionAcceptor implements Consumer<SelectionKey>, AutoCloseable 
             }
             hasWarned = false;
         } catch (final IOException e) {
-            // The process has probably run out of file descriptors. The listener stays ready, so an immediate retry
-            // would only use CPU time.
+            // The process has probably run out of file descriptors. The selector would report the listener again at
+            // once, so pause to save CPU time.
             if (!hasWarned) {
                 hasWarned = true;
                 LOGGER.log(Level.WARNING, "cannot accept client connections for now: {0}", e.toString());
@@ -109,7 +109,7 @@ final class ConnectionAcceptor implements Consumer<SelectionKey>, AutoCloseable 
         }
     }
 
-    /** Starts accepting connections, and starts again after a failure. The gateway calls this periodically. */
+    /** Starts accepting connections, either for the first time or after a failure. The gateway calls this periodically. */
     void resume() {
         if (paused) {
             paused = false;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectionBuffers {
     private static final Logger LOGGER = System.getLogger(ConnectionBuffers.class.getName());
-    /** Number of unused buffers that are never freed, so that a node with ordinary load does not allocate again after each pause. */
+    /** Number of unused buffers that are never freed. So a node with ordinary load does not have to allocate after each idle period. */
     private static final int KEPT_SPARE = 64;
 
     private static final long TRIM_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
@@ -32,8 +32,8 @@ final class ConnectionBuffers {
     private long trimmedNs;
     private boolean hasTrimmed;
     /**
-     * Whether an allocation has failed. No further allocation is tried before the next trim, because each attempt makes the JVM run a garbage
-     * collection that takes half a second.
+     * Whether an allocation has failed. If so, no allocation is tried until the next trim. Each failed attempt makes the JVM collect
+     * garbage and block for half a second.
      */
     private boolean ranOut;
 
@@ -60,8 +60,8 @@ final class ConnectionBuffers {
     }
 
     /**
-     * Lends a further buffer to a connection that already has one. Returns null if half of the memory is in use: the rest is for other
-     * connections.
+     * Lends another buffer to a connection that already has one. Returns null if half of the memory is in use, because the other half is
+     * reserved for connections without a buffer.
      */
     @Nullable
     ByteBuffer takeMore() {

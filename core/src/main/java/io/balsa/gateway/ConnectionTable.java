@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The connections of the gateway, in slots that are reused.
  *
  * <p>The id of a connection contains its slot and a number that grows with each connection. So an answer to a closed connection does not
- * reach the next connection in the same slot, and a newer connection has a higher id:
+ * reach the next connection in the same slot. Also, a newer connection has a higher id:
  *
  * <pre>
  *   63              16 15       0
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *   +-----------------+----------+
  * </pre>
  *
- * <p>A few slots beyond the limit are reserved. They serve clients that ask for the node's status, and clients that must be told why they
- * are rejected. Threading: the gateway's thread.
+ * <p>The table has a few reserved slots in addition to the connection limit. They serve clients that ask for the node's status, and clients
+ * that must be told why they are rejected. Threading: the gateway's thread.
  */
 final class ConnectionTable {
     /** Largest limit that can be configured. */

@@ -65,7 +65,7 @@ public final class GatewayConfig {
      * @param bindAddress address to listen on; port 0 takes a free port
      * @param clusterId clients of another cluster are rejected
      * @param nodeId id of this node, at least 1
-     * @param gatewayId random number, new at every start, so that the gateway can recognize answers to requests from before a restart
+     * @param gatewayId random number that is new at every start. With it, the gateway recognizes answers to requests from before a restart
      */
     public static Builder builder(
             final InetSocketAddress bindAddress, final long clusterId, final int nodeId, final long gatewayId) {
@@ -188,8 +188,9 @@ public final class GatewayConfig {
         }
 
         /**
-         * Sets the size of the buffers of a connection. A connection has a buffer only while there are bytes in it: one for requests, and as
-         * many as necessary for answers. A client is disconnected if its unread answers need more than 16 MiB. Default: 256 KiB.
+         * Sets the size of the buffers of a connection. A connection holds a buffer only while the buffer contains bytes. It uses at most
+         * one buffer for requests, and as many as necessary for answers. A client is disconnected if its unread answers need more than 16
+         * MiB. Default: 256 KiB.
          */
         public Builder connectionBufferBytes(final int bytes) {
             connectionBufferBytes = bytes;

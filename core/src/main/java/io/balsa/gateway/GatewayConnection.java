@@ -31,7 +31,10 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         OPEN,
         /** Accepted although the connection limit is reached: the client may only ask for the node's status. */
         VISITING,
-        /** The last message was sent. The node discards further input until the client has read the message and disconnects. */
+        /**
+         * The node sends no new messages, and discards all input. It waits until the client has read the remaining messages and
+         * disconnects.
+         */
         ENDING
     }
 
@@ -69,19 +72,22 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     private boolean readPaused;
     private boolean writePending;
     private boolean flushQueued;
-    /** Whether the client has read a part of its last messages since the previous call of {@link #waitingSinceNs(long)}. */
+    /**
+     * Whether the client has read some of the remaining messages of an ending connection since the previous call of
+     * {@link #waitingSinceNs(long)}.
+     */
     private boolean readsLastMessages;
 
     private String user = CertificateUser.NONE;
     private long sessionId;
     private long leadershipVersion;
-    /** The {@link ClientAddresses#listVersion} that the client has got. */
+    /** The {@link ClientAddresses#listVersion} of the last member list that was sent to the client. */
     private int listVersion;
     /** Time when bytes were last read. If reading was paused, the time when it resumed. */
     private long lastReadNs;
     /**
-     * Start of the current timeout. Each byte received restarts the timeout of an open connection. In the other states, it runs from the
-     * start of the state. See also {@link #waitingSinceNs(long)}.
+     * Start of the current timeout. In the state OPEN, each received byte restarts the timeout. In the other states, the timeout runs from
+     * the start of the state. See also {@link #waitingSinceNs(long)}.
      */
     private long waitingSinceNs;
     /** Start of the state {@link State#ENDING}. */
@@ -188,7 +194,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return sendBuffer.claim(length);
     }
 
-    /** Like {@link #claim}, but takes another buffer if the current one is full, because the client has not read enough yet. */
+    /** Like {@link #claim}, but takes another buffer if the current one is full. This happens if the client reads too slowly. */
     int claimMore(final int length) {
         final int at = claim(length);
         final long reservedBytes = (fullBuffers.size() + 1L) * sendBuffer.capacity();
@@ -262,7 +268,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         }
     }
 
-    /** Resumes reading. The client could not be heard meanwhile, so its timeout starts again. */
+    /** Resumes reading. The node received nothing during the pause, so the timeout of the client restarts. */
     void resumeReading(final long nowNs) {
         readPaused = false;
         onReading(nowNs);
@@ -290,8 +296,8 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     }
 
     /**
-     * Stops sending to the client and accepting its requests. Does nothing if the client was already disconnected because it did not read
-     * earlier messages.
+     * Starts to end the connection: the node adds no more messages and accepts no more requests. Does nothing if the client was already
+     * disconnected because it did not read earlier messages.
      */
     void end() {
         if (isConnected()) {
@@ -320,7 +326,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return sessionId;
     }
 
-    /** Returns the user that the certificate of a welcomed client names; empty if there is none. */
+    /** Returns the user name in the client's certificate. Empty before the handshake, or if there is none. */
     String user() {
         return user;
     }
@@ -346,7 +352,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return state != State.CLOSED && state != State.ENDING;
     }
 
-    /** Returns whether the connection was accepted beyond the limit, only to tell the client so. */
+    /** Returns whether the connection exceeds the connection limit. Its client gets only the node's status or a rejection. */
     boolean isOverLimit() {
         return overLimit;
     }
@@ -365,14 +371,15 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return leadershipVersion;
     }
 
-    /** Returns how long the last messages have been waiting for the client, in nanoseconds; 0 before the last one was sent. */
+    /** Returns for how long the connection has been in the state ENDING, in nanoseconds; 0 in any other state. */
     long endingForNs(final long nowNs) {
         return state == State.ENDING ? nowNs - endingSinceNs : 0;
     }
 
     /**
-     * Returns the start of the current timeout. The timeout restarts while the client reads the last messages. Long answers may need more
-     * time in the network. If the node closed the connection too early, the client would request them again, forever.
+     * Returns the start of the current timeout. While the connection is ending, the timeout restarts whenever the client reads some bytes.
+     * Long answers may need much time on the network. If the node closed the connection too early, the client would request these answers
+     * again and again.
      */
     long waitingSinceNs(final long nowNs) {
         if (readsLastMessages) {

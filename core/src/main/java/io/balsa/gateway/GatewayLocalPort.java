@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@link LocalPort} of a {@link ClientGateway}. Clients connect here, and signal that there is work.
  *
- * <p>Threading: any thread connects and signals. Only the gateway's thread calls the methods for {@link LocalAcceptor}, below.
+ * <p>Threading: any thread connects and signals. The methods that {@link LocalAcceptor} uses may be called only by the gateway's thread.
  */
 final class GatewayLocalPort implements LocalPort {
     private final GatewayConfig config;
@@ -50,8 +50,8 @@ final class GatewayLocalPort implements LocalPort {
 
     @Override
     public @Nullable Link connect(final int sendBytes, final Runnable wakeClient) {
-        // After a fatal error, the node accepts no clients. They disconnect and try again, until the application closes
-        // the node.
+        // Remove connections that their clients have closed, or the queue could grow forever. After a fatal error, the
+        // node accepts no clients, but they keep trying until the application closes the node.
         arrived.removeIf(LocalLink::isAbandoned);
         final LocalLink link = LocalLink.create(sendBytes, config.maxResponseBytes(), wakeClient, this::signal);
         final LocalLink nodeSide = link.otherSide();
@@ -73,7 +73,7 @@ final class GatewayLocalPort implements LocalPort {
 
     // ---- the node's side
 
-    /** Signals that there is work at the port. Any thread. */
+    /** Signals that there is work at the port. Any thread may call this. */
     void signal() {
         signalled = true;
         wakeNode.run();

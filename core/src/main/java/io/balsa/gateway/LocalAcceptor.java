@@ -72,7 +72,7 @@ final class LocalAcceptor implements AutoCloseable {
         }
     }
 
-    /** Rejects further clients. The table closes the existing ones. */
+    /** Rejects further clients. Connections that are already open are closed through the connection table. */
     @Override
     public void close() {
         port.close();

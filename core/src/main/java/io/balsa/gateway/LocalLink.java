@@ -73,7 +73,7 @@ final class LocalLink implements Link {
         await();
     }
 
-    /** Requests one wake-up of the owner, as soon as an operation that it waits for is possible. */
+    /** Requests a single wake-up. The owner is woken as soon as it can do one of the operations that it waits for. */
     void await() {
         in.awaitBytes();
         if ((interest & SelectionKey.OP_WRITE) != 0) {
@@ -84,7 +84,7 @@ final class LocalLink implements Link {
         }
     }
 
-    /** Returns the possible operations among those that the owner waits for. */
+    /** Returns the operations that the owner waits for and that are possible now. */
     int readyOperations() {
         final int readable = in.isReadable() ? SelectionKey.OP_READ : 0;
         final int writable = out.hasRoom() ? SelectionKey.OP_WRITE : 0;

@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicLong;
  *   |  free     |  written, not read     |  free          |          positions only grow; offset = position % capacity
  * </pre>
  *
- * <p>Threading: one thread writes and ends the stream, one reads. A position is published after its bytes were copied. Before a side waits,
- * it first announces this and then checks the positions. The other side first changes the position and then checks for an announcement. So
- * at least one of them notices the other.
+ * <p>Threading: one thread writes and ends the stream, one reads. A position is published after its bytes were copied. Before a thread
+ * waits, it first sets a flag and then checks the positions again. The other thread first changes its position and then checks the flag. So
+ * at least one thread sees the change of the other, and no wake-up is lost.
  */
 final class MemoryPipe {
     private final int capacity;
@@ -43,7 +43,7 @@ final class MemoryPipe {
 
     /** Returns the number of bytes read, 0 if there are none yet, or -1 at the end of the stream. */
     int read(final ByteBuffer target) {
-        // Read this before the position: the position then includes all bytes written before the end.
+        // Read the flag before the write position. If the flag is set, the position then includes all bytes.
         final boolean isLast = ended;
         final long position = readPosition.getPlain();
         final int available = (int) (writePosition.get() - position);
@@ -68,7 +68,7 @@ final class MemoryPipe {
         return writePosition.get() - readPosition.get() < capacity;
     }
 
-    /** Returns whether the reader must wake the writer, because there was too little room. Returns true only once. */
+    /** Returns whether the reader must wake the writer, because the writer waits for room. Returns true only once per wait. */
     boolean takeWaitingWriter() {
         final boolean waits = writerWaits;
         if (waits) {
@@ -87,7 +87,7 @@ final class MemoryPipe {
         readerWaits = true;
     }
 
-    /** Returns whether the writer must wake the reader. Returns true only once. */
+    /** Returns whether the writer must wake the reader. Returns true only once per wait. */
     boolean takeWaitingReader() {
         final boolean waits = readerWaits;
         if (waits) {

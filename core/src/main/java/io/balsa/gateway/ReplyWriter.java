@@ -21,11 +21,11 @@ import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 
 /**
- * Encodes the messages of the gateway. It collects them per connection and writes each connection with one call at the next flush.
+ * Encodes the messages of the gateway. It collects the messages of each connection, and writes them with one call at the next flush.
  *
  * <p>If a client leaves too many replies unread, the gateway disconnects it. The gateway cannot wait, because that would delay other
- * clients. It cannot drop a reply, because this client would keep waiting for it. The client first gets time to read the replies that did
- * fit. It can then reconnect and send its unanswered requests again.
+ * clients. It cannot drop a reply, because this client would keep waiting for it. Before the disconnect, the client gets time to read the
+ * replies that are already buffered. It can then reconnect and send its unanswered requests again.
  *
  * <p>Threading: the gateway's thread. Ownership: bodies are borrowed and copied.
  */
@@ -185,8 +185,9 @@ final class ReplyWriter {
     }
 
     /**
-     * Sends the members if they have changed since the client got them. The client may need them when this node fails. The list is sent in
-     * a Pong. Clients of the first release ignore the body of a Pong, but would close the connection if they received an unknown message.
+     * Sends the list of members if it has changed since the client last got it. The client may need the list when this node fails. The list
+     * is sent in a Pong. Clients of the first release ignore the body of a Pong, but would close the connection if they received an unknown
+     * message.
      */
     void changedMembers(final GatewayConnection connection) {
         if (connection.noteMemberList(addresses.listVersion())) {
@@ -255,8 +256,8 @@ final class ReplyWriter {
     }
 
     /**
-     * Ends the connection after the client has read the replies that fitted. If it were closed at once, a client with large replies would
-     * request all of them again, forever.
+     * Ends the connection after the client has read the buffered replies. If the connection were closed at once, a client with large
+     * replies would request all of them again and again.
      */
     private void endAfterWhatFitted(final GatewayConnection connection) {
         if (connection.isWritePending()) {

@@ -47,7 +47,9 @@ final class RequestDispatcher {
     }
 
     private static final long ANY_CLUSTER = 0;
-    /** The thread that replicates the log also creates the status replies. Further status requests wait for the next cycle. */
+    /**
+     * Limits the work for status replies, because the same thread also replicates the log. Further status requests wait for the next cycle.
+     */
     private static final int MAX_STATUS_REPLIES_PER_CYCLE = 64;
 
     private static final UnsafeBuffer NOTHING = new UnsafeBuffer(new byte[0]);
@@ -227,7 +229,9 @@ final class RequestDispatcher {
         return Verdict.TAKEN;
     }
 
-    /** Sends the client the limit and ends the connection, because the rest of the frame cannot be read. */
+    /**
+     * Rejects a frame that is too long, and tells the client the limit. Ends the connection, because the rest of the frame cannot be read.
+     */
     void refuseOversized(final GatewayConnection connection) {
         refuse(
                 connection,
@@ -236,7 +240,7 @@ final class RequestDispatcher {
                         + config.connectionBufferBytes() + ", nodeId=" + config.nodeId() + "; send less at a time");
     }
 
-    /** Rejects a client that exceeds the connection limit, as soon as it requests anything other than the status. */
+    /** Rejects a client that exceeds the connection limit. Called as soon as that client requests anything other than the status. */
     Verdict refuseBeyondLimit(final GatewayConnection connection) {
         return refuse(
                 connection,
@@ -274,8 +278,8 @@ final class RequestDispatcher {
             final UnsafeBuffer text = tooLarge("command", commandBytes);
             final int status = ResponseStatus.TOO_LARGE.code();
             writer.commandReply(connection, sessionId, sequence, status, text, 0, text.capacity());
-            // Accept no later command on this connection. If the rejection is lost, the client sends this command
-            // again, perhaps to a leader that accepts it.
+            // Accept no later command on this connection, to keep the order. If the rejection is lost, the client sends
+            // this command again. Another leader may then accept it, after the later commands.
             writer.reconnect(connection, leadership.leaderId());
             return Verdict.TAKEN;
         }
@@ -406,7 +410,7 @@ final class RequestDispatcher {
         return Verdict.TAKEN;
     }
 
-    /** Passes on a request of an administrator, which ends with the credentials. */
+    /** Puts a request of an administrator on the ingress ring. The last bytes of the request are the credentials. */
     private Verdict onAdministration(
             final GatewayConnection connection, final DirectBuffer buffer, final int blockOffset, final int end) {
         final int bodyOffset = blockOffset + header.blockLength();

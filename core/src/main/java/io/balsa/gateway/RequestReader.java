@@ -73,8 +73,9 @@ final class RequestReader implements GatewayConnection.Events {
     }
 
     /**
-     * Retries the frames that did not fit on the ingress ring. Starts with the connection that was the first to find no room in the previous call.
-     * So the connections take turns. If a connection waited too long, its client would consider this node dead and send everything again.
+     * Retries the frames that did not fit on the ingress ring. Starts with the first connection that was still blocked in the previous
+     * call. So the connections take turns. If a connection waited too long, its client would consider this node dead and send everything
+     * again.
      *
      * @return number of frames handled
      */
@@ -155,7 +156,7 @@ final class RequestReader implements GatewayConnection.Events {
         connection.pauseReading();
     }
 
-    /** Closes the connection. The client is told the reason only if it has completed the handshake, and its frame is too long. */
+    /** Closes the connection. The client is told the reason only if its frame is too long and the handshake is complete. */
     private void onBadFrame(final GatewayConnection connection, final int fault) {
         counters.onBadFrame();
         if (fault == ReceiveBuffer.OVERSIZED && connection.state() == GatewayConnection.State.OPEN) {

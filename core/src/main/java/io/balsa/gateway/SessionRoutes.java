@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records which connection serves a session: the newest one that sent a command of the session. Replies go to that connection.
  *
- * <p>An older connection of the same session is closed. Its client has abandoned it, perhaps because this node did not read for a while,
- * and sends all unanswered commands again. The commands left on the old connection would only be applied as duplicates, or too late.
+ * <p>An older connection of the same session is closed. The client no longer uses it, perhaps because this node did not read for a while.
+ * The client sends all unanswered commands again on the new connection. The commands left on the old connection would only be applied as
+ * duplicates, or too late.
  *
  * <p>There is room for one session per connection. Threading: the gateway's thread.
  */

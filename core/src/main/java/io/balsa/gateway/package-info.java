@@ -10,7 +10,7 @@
  *
  * <p>The consensus thread uses {@link io.balsa.gateway.CommandOrder} to keep the commands of a session in order.
  *
- * <p>The protocol is described in {@code client.xml}. Its other side is {@code io.balsa.client}.
+ * <p>The protocol is described in {@code client.xml}. The client's side is in {@code io.balsa.client}.
  */
 @NullMarked
 package io.balsa.gateway;

@@ -12,21 +12,21 @@ import java.util.regex.Pattern;
 public record MemberAddress(String host, int port) {
     private static final int MAX_PORT = 65_535;
     /**
-     * Matches characters that cannot be in a host name. They show that the text is a URL, an entry of the setting {@code members}, or
-     * several addresses.
+     * Matches characters that cannot be in a host name. A text with these characters is probably a URL, an entry of the setting
+     * {@code members}, or several addresses.
      */
     private static final Pattern OF_NO_HOST = Pattern.compile("[\\s;=/]");
 
     /** Matches the address format in a node's settings, which has two ports. */
     private static final Pattern WITH_TWO_PORTS = Pattern.compile("([^:]+|\\[.*]):\\d+:\\d+");
 
-    /** Matches a mistyped address, such as 10.0.0.300. Java would ask a name server for it. */
+    /** Matches a mistyped address, such as 10.0.0.300. Java would treat it as a host name and ask a name server. */
     private static final Pattern WITH_TOO_HIGH_A_NUMBER =
             Pattern.compile("(?=(\\d+\\.){3}\\d+:)(\\d+\\.)*(25[6-9]|2[6-9]\\d|[3-9]\\d\\d|\\d{4,})[.:].*");
 
     /**
-     * Matches everything that Java accepts as an address without a lookup: four numbers up to 255, and texts with a colon that start like
-     * an IPv6 address. For example, 10.0.0.256 is a host name.
+     * Matches each host that Java accepts without a lookup. This is either four numbers up to 255, or a text with a colon that starts like
+     * an IPv6 address. For example, 10.0.0.256 does not match, because Java treats it as a host name.
      */
     private static final Pattern NUMERIC;
 
@@ -76,10 +76,10 @@ public record MemberAddress(String host, int port) {
     }
 
     /**
-     * Returns the same address with another spelling of the host name. Name servers do not distinguish upper and lower case (RFC 4343), but
-     * Java's address cache does.
+     * Returns the same address with a different mix of upper and lower case in the host name. Name servers do not distinguish upper and
+     * lower case (RFC 4343), but Java's address cache does.
      *
-     * @param number its lowest bit decides whether the first letter is in upper case, the next bit decides about the second letter, and so on
+     * @param number selects the upper-case letters: bit 0 for the first letter, bit 1 for the second letter, and so on
      */
     public MemberAddress spelled(final long number) {
         final StringBuilder spelled = new StringBuilder(host.length());

@@ -10,24 +10,28 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves the host names of members on separate threads. A name server that does not answer blocks its caller for seconds. A client would
- * then delay requests that another member could serve, and a leader that is blocked would lose its leadership.
+ * Resolves the host names of members on separate threads. A name server that does not answer blocks its caller for seconds. A blocked
+ * client would delay requests that another member could serve. A blocked leader would lose its leadership.
  *
  * <p>Java remembers the address of a name for 30 seconds, and only the application may change that. But a member may come back with a new
- * address. So after a failed connection, this class changes the upper and lower case of the name (its <em>spelling</em>), which bypasses
- * Java's cache. The spelling changes once per second, to limit the load of the name server.
+ * address. So after a failed connection, this class changes which letters of the name are in upper case (its <em>spelling</em>). Java's
+ * cache does not contain the new spelling, so Java asks the name server again. The spelling changes once per second, to limit the load of
+ * the name server.
  *
  * <p>Threading: one owner; the other threads notify it of results.
  */
 public final class MemberLookup {
-    /** Number of spellings per name, a power of two. An application may tell Java to remember names forever, so there must be a limit. */
+    /**
+     * Number of spellings per name, a power of two. The number is limited, because an application may tell Java to cache every name
+     * forever.
+     */
     static final int MAX_SPELLINGS = 1024;
 
     private final Function<MemberAddress, InetSocketAddress> resolver;
     private final Runnable onDone;
     private final Executor threads;
     private final Map<MemberAddress, CompletableFuture<InetSocketAddress>> lookups = new HashMap<>();
-    /** Members whose last connection failed, and how to spell them next. */
+    /** For each member whose last connection failed, the spelling for the next lookup. */
     private final Map<MemberAddress, MemberAddress> spellings = new HashMap<>();
 
     /**
@@ -61,7 +65,9 @@ public final class MemberLookup {
         return lookup.join();
     }
 
-    /** A connection to a member has failed. The next lookup must bypass the cache, because the member may have a new address. */
+    /**
+     * Called when a connection to a member has failed. The next lookup must bypass the cache, because the member may have a new address.
+     */
     public void onFailed(final MemberAddress member, final long nowNs) {
         if (!member.isNumeric()) {
             final long second = TimeUnit.NANOSECONDS.toSeconds(nowNs);
@@ -78,7 +84,7 @@ public final class MemberLookup {
                 try {
                     lookup.complete(resolve(member, spelled == null ? member : spelled));
                 } finally {
-                    // After an exception, the caller resolves this name again later.
+                    // After an exception, the result is an unknown host. The caller tries again later.
                     lookup.complete(unknown);
                     onDone.run();
                 }
@@ -90,7 +96,10 @@ public final class MemberLookup {
         return lookup;
     }
 
-    /** Resolves a name. Not every system ignores the case of names in its hosts file, so the normal spelling is tried as well. */
+    /**
+     * Resolves a name. If the changed spelling is not found, also tries the normal one, because the hosts file is case-sensitive on some
+     * systems.
+     */
     private InetSocketAddress resolve(final MemberAddress member, final MemberAddress spelled) {
         final InetSocketAddress found = resolver.apply(spelled);
         return found.isUnresolved() && !spelled.equals(member) ? resolver.apply(member) : found;

@@ -10,8 +10,8 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Splits the bytes from a socket into complete, undamaged frames.
  *
- * <p>The length of a frame is checked as soon as its four bytes have arrived. So text sent by mistake is rejected at once, and no memory is
- * allocated for it.
+ * <p>The length field of a frame is checked as soon as its four bytes have arrived. So text sent by mistake is rejected at once, and no
+ * memory is allocated for it.
  *
  * <p>Threading: one owner. Ownership: the frame found by {@link #next} is borrowed until the next {@link #fill}.
  */
@@ -24,7 +24,7 @@ public final class ReceiveBuffer extends SocketBuffer {
     public static final int OVERSIZED = -2;
 
     private final FrameChecksum checksum = new FrameChecksum();
-    /** Number of bytes still to arrive of a frame that is skipped. */
+    /** Number of bytes of a skipped frame that have not arrived yet. */
     private int toSkip;
 
     /** Creates a buffer without memory. It cannot receive bytes before {@link #attach}. */
@@ -89,7 +89,7 @@ public final class ReceiveBuffer extends SocketBuffer {
         return head;
     }
 
-    /** Returns the number of bytes received from that offset on. */
+    /** Returns the number of received bytes that are not consumed yet. */
     public int available() {
         return tail - head;
     }

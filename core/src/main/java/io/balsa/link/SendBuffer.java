@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Collects frames for a socket, so that one system call sends many.
+ * Collects frames for a socket, so that one system call sends many frames.
  *
  * <p>Threading: one owner. Ownership: appended frames are copied.
  */
@@ -52,8 +52,8 @@ public final class SendBuffer extends SocketBuffer {
     }
 
     /**
-     * Adds the frame that was written at the offset from {@link #claim}, with its length and checksum. {@code length} may be less than was
-     * claimed.
+     * Adds the frame that was written at the offset from {@link #claim}. Writes its length and checksum. {@code length} may be less than
+     * was claimed.
      */
     public void commit(final int length) {
         if (hasChecksums) {

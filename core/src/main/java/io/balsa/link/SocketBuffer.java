@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * while there are bytes to keep.
  */
 public abstract class SocketBuffer {
-    /** Limit for one read or write with heap memory: the JDK copies such bytes through a direct buffer of the same size. */
+    /** Limit for one read or write with heap memory: the JDK copies these bytes through a temporary direct buffer of the same size. */
     private static final int MOST_HEAP_BYTES_AT_ONCE = 64 * 1024;
 
     private static final ByteBuffer NO_MEMORY = ByteBuffer.allocateDirect(0);
