@@ -76,7 +76,7 @@ public final class ApplyAgent implements Agent {
      * @param memberships receives each membership entry when it is applied
      * @param gatewayId id of this node's gateway, which identifies the sessions that were opened through this node
      * @param batchLimit maximum number of entries, and of queries, per {@link #doWork}, at least 1
-     * @param maxResponseLength maximum length of a response to a query in bytes, at least 1; also the maximum for responses to commands, as
+     * @param maxResponseLength maximum length of a response to a query in bytes, at least 1. It also applies to responses to commands, as
      *     long as the log contains no limit
      */
     public ApplyAgent(

@@ -191,7 +191,7 @@ public final class ReadQueue {
      * Rejects all queries that wait for entries after {@code index}. This is necessary if the leader that confirmed them is lost. A node
      * without a new leader, for example after its removal, may never get these entries.
      *
-     * @param index must not be lower than the applied index of the state machine
+     * @param index must not be lower than any index that the state machine may already have applied
      */
     public void refuseBeyond(final long index) {
         long position = head.getAcquire();

@@ -269,7 +269,7 @@ public final class ClientConfig {
          * Adds nodes that answer queries. This takes load off the leader, or avoids the latency to a distant leader. By default, all queries
          * go to the leader.
          *
-         * <p>The answers are as fresh as the leader's: a follower first gets the commit index from the leader, and applies the log up to
+         * <p>The answers are as fresh as the leader's. A follower first gets the commit index from the leader, and applies the log up to
          * that index (dissertation, 6.4). If none of these nodes is available, queries go to the leader.
          *
          * @param addresses client addresses of the nodes, {@code host:port,host:port}, in the order in which the client tries them

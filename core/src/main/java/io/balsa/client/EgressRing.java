@@ -49,8 +49,8 @@ public final class EgressRing {
     private final Reader reader = new Reader();
 
     /**
-     * The upper 32 bits count the changes. The lower 32 bits hold the id of the leader, and a flag in the lowest bit that is set if this
-     * node is the leader.
+     * The upper 32 bits count the changes. The lower 32 bits hold the id of the leader and a flag. The flag is the lowest bit, and is set
+     * if this node is the leader.
      */
     private volatile long leader;
 

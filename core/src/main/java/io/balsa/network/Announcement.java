@@ -26,8 +26,8 @@ public record Announcement(int nodeId, long generation, String address) {
     }
 
     /**
-     * Returns whether this announcement replaces another one of the same node. All members decide in the same way, even if the generations
-     * are equal.
+     * Returns whether this announcement replaces another announcement of the same node. All members decide in the same way, even if the
+     * generations are equal.
      */
     public boolean replaces(final Announcement other) {
         return generation == other.generation ? address.compareTo(other.address) > 0 : generation > other.generation;

@@ -24,18 +24,18 @@ public interface AnnouncementHandler {
         }
     };
 
-    /** A connection to a peer is ready. */
+    /** Called when a connection to a peer is ready. */
     void onPeerConnected(int peerId);
 
     /**
-     * A peer passes on the address of any node.
+     * Called when a peer sends the address of a node, which may be any node of the cluster.
      *
      * @return false if the text is not an address
      */
     boolean onAnnouncement(Announcement announcement);
 
     /**
-     * A node without a connection reports its own address.
+     * Called when a node that is not connected reports its own address.
      *
      * @return false if the text is not an address
      */

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry frames at the end of an append request, unchanged from the network.
+ * The entry frames at the end of an append request, exactly as they were received.
  *
  * <p>{@link #check} must succeed before any other method is called. After the core has accepted the message, its entries are written to the
  * log and acknowledged.
@@ -33,8 +33,8 @@ final class AppendEntries {
     }
 
     /**
-     * Checks that the bytes are exactly the announced frames. They must be complete, undamaged and aligned. Their indexes must be
-     * consecutive, and all must have the same term. None may be larger than the log accepts.
+     * Checks that the bytes are exactly the frames that the head of the message describes. The frames must be complete, undamaged and
+     * aligned. Their indexes must be consecutive, and all must have the same term. None may be larger than the log accepts.
      *
      * @return a description of the error, or null
      */
@@ -75,7 +75,7 @@ final class AppendEntries {
         return frameOffset == end ? null : "bytes follow the last entry";
     }
 
-    /** Uses a copy of the frames without payloads. The frames must have been checked. */
+    /** Replaces the frames with copies that have no payloads. The frames must have been checked. */
     void replaceWith(final WitnessEntries copies) {
         length = copies.copy(buffer, offset, length).remaining();
         buffer = copies.buffer();
@@ -102,14 +102,14 @@ final class AppendEntries {
     }
 
     /**
-     * Returns whether all entries are empty in the leader's log, as opposed to entries whose payloads were removed for a witness. They must
-     * have been checked.
+     * Returns whether all entries are empty in the leader's log. An entry whose payload was removed for a witness does not count as empty.
+     * The entries must have been checked.
      */
     boolean areEmpty() {
         return areEmpty && !isAnyWithheld;
     }
 
-    /** Returns whether any entry is in the form for a witness. The entries must have been checked. */
+    /** Returns whether the payload of any entry was removed for a witness. The entries must have been checked. */
     boolean isAnyWithheld() {
         return isAnyWithheld;
     }

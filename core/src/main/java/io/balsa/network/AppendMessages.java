@@ -11,8 +11,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes append requests, whose heads have been checked. Checks their entries, passes the request to the core, and writes the entries that
- * the core asks for to the log.
+ * Decodes append requests, whose heads have been checked. Checks the entries of a request, and passes the request to the core. Then writes
+ * the entries that the core has accepted to the log.
  *
  * <p>Threading: the transport's thread. Ownership: buffers are borrowed for the call; entries are copied once, to the log. Allocates
  * nothing.
@@ -28,7 +28,7 @@ final class AppendMessages {
 
     /** Null unless this node is a witness. */
     private @Nullable WitnessEntries witnessEntries;
-    /** Null in a group without stamps. */
+    /** Null if this node does not check for terms with two leaders. */
     private @Nullable TermStamps stamps;
 
     AppendMessages(
@@ -84,7 +84,8 @@ final class AppendMessages {
         } else if (entries.isAnyWithheld()) {
             return "an entry has no payload, but this node is not a witness";
         }
-        // There is always space for empty entries. Only leaders write them, and several can arrive at once.
+        // Always accept empty entries, even if the disk is full. Only leaders create them, and one message can contain
+        // several.
         final boolean hasRoom = entries.areEmpty() || log.canTake(entries.length());
         final int takenCount = hasRoom ? entryCount : heldCount(prevIndex, entriesTerm, entryCount);
         if (takenCount < entryCount) {
@@ -114,7 +115,7 @@ final class AppendMessages {
         return null;
     }
 
-    /** Compares the stamps if the first entry of the message has any. Returns whether entries were removed. */
+    /** If the first entry of the message has term stamps, compares them with the log. Returns whether entries were removed. */
     private boolean removeOtherTerm(final int from, final long term, final long prevTerm) {
         final int offset = entries.offsetAfter(0);
         final long fromIndex =
@@ -126,8 +127,8 @@ final class AppendMessages {
     }
 
     /**
-     * Returns how many of the message's first entries the log already has. If the log has the last of them, it also has all earlier ones
-     * (paper, 5.3), so they need not be written.
+     * Returns how many entries at the start of the message are already in the log, and so need not be written. It is enough to check the
+     * last of these entries (paper, 5.3).
      */
     private int heldCount(final long prevIndex, final long entriesTerm, final int entryCount) {
         final long lastHeld = Math.min(prevIndex + entryCount, log.lastIndex());

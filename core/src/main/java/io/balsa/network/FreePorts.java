@@ -48,7 +48,7 @@ public final class FreePorts {
     }
 
     /**
-     * Checks that a process that listens on a free port could be reached from here at another address.
+     * Checks that a second address leads to a free port of this machine. Listens on the port, and then connects to the second address.
      *
      * @throws IOException if the port is not free, or the other address accepts no connection
      */

@@ -8,16 +8,17 @@ package io.balsa.network;
  */
 public interface IndexReportHandler {
     /**
-     * The command version that a witness reports. It is higher than all real versions, because a witness applies no commands, and so
-     * accepts any version.
+     * The command version that a witness reports. It is higher than all real versions. A witness applies no commands, so it accepts any
+     * version.
      */
     int WITNESS = 65_535;
 
-    /** A connection to a peer is ready. Messages that are sent now arrive before all others. */
+    /** Called when a connection to a peer is ready. Messages that are sent now arrive before all others. */
     void onPeerConnected(int peerId);
 
     /**
-     * A peer reports the state of its own log, and the highest index that this node once reported to it.
+     * Receives the report of a peer. It describes the peer's own log, and contains the highest index that this node has ever reported to
+     * the peer.
      *
      * @param heldIndex up to this index, the peer has the log on disk and knows that it is committed
      * @param rememberedIndex the highest {@code heldIndex} that the peer has ever received from this node, 0 for none
@@ -26,7 +27,7 @@ public interface IndexReportHandler {
     void onIndexReport(int from, long heldIndex, long rememberedIndex, int commandVersion);
 
     /**
-     * A peer reports its zone, directly before its index. A peer without a zone reports none.
+     * Receives the zone of a peer, directly before the peer's index report. Not called for a peer without a zone.
      *
      * @param zone number of the zone, from 1
      */

@@ -9,16 +9,16 @@ import io.balsa.consensus.RaftInput;
 /**
  * Tells the core that its leader is alive while heartbeats wait behind long messages.
  *
- * <p>Only a leader sends append requests, so their bytes always show that it is alive. Parts of snapshots also come from other members,
- * such as a former leader. So after each append or heartbeat of the leader, only a few parts count as a sign that it is alive. Otherwise,
- * the node would not start an election until it has the whole snapshot.
+ * <p>Only a leader sends append requests, so any bytes of an append request show that the leader is alive. Parts of snapshots are weaker
+ * evidence, because other members also send them, for example a former leader. So only a few parts count after each append or heartbeat of
+ * the leader. If all parts counted, the node would not start an election until it has the whole snapshot.
  *
  * <p>Threading: the transport's thread. Allocates nothing.
  */
 final class LeaderSigns {
     /**
-     * Maximum number of parts that count. It is higher than the number that a node requests at a time. So even on a slow network, a
-     * heartbeat arrives before this limit is reached.
+     * Maximum number of snapshot parts that count as a sign that the leader is alive. It is higher than the number of parts that a node
+     * requests at a time. So even on a slow network, a heartbeat arrives before this limit is reached.
      */
     static final int MOST_PARTS = 12;
 
@@ -30,7 +30,7 @@ final class LeaderSigns {
         this.raft = raft;
     }
 
-    /** Handles the first bytes of a message, or more of them. */
+    /** Called whenever some bytes of an incomplete message have arrived. */
     void onArriving(final int from, final int templateId) {
         if (templateId == AppendRequestDecoder.TEMPLATE_ID || isPartOfLeader(from, templateId)) {
             raft.onPartReceived(from);

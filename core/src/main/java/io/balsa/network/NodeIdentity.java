@@ -1,7 +1,7 @@
 package io.balsa.network;
 
 /**
- * The identity of a node, which it tells the other members.
+ * The identity of a node. The node sends it to the other members.
  *
  * @param clusterId id of the cluster; nodes of different clusters reject each other
  * @param nodeId id of the node, from 1, unique in the cluster

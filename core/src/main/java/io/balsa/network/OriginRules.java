@@ -4,8 +4,9 @@ import io.balsa.log.Origin;
 import org.agrona.DirectBuffer;
 
 /**
- * Filters out messages that refer to the log of another cluster with the same id, so that the core does not see them. The default methods
- * accept all messages, and are for groups without origins. {@link PeerOrigins} implements the rules for groups with origins.
+ * Keeps messages from the core if they refer to the log of another cluster with the same cluster id. Nodes recognize such a log by its
+ * origin, a random id. The default methods accept all messages, and are for groups without origins. {@link PeerOrigins} implements the
+ * rules for groups with origins.
  *
  * <p>Threading: the transport's thread.
  */
@@ -13,21 +14,24 @@ public interface OriginRules {
     /** Rules for a group without origins. */
     OriginRules NONE = new OriginRules() {};
 
-    /** A connection to a peer is ready, or has ended. */
+    /** Called when a connection to a peer is ready, and when it has ended. */
     default void onConnection(final int peerId) {}
 
     /**
-     * A peer sends the origin of its log.
+     * Receives the origin of a peer's log.
      *
-     * @param unseenIndex up to this index, its log may contain an origin that it does not know
+     * @param unseenIndex the peer cannot tell whether its entries up to this index contained an origin
      */
     default void onStatement(final int from, final Origin origin, final boolean isCommitted, final long unseenIndex) {}
 
-    /** Entries were written to the log. They have replaced any old entries from the first index on. */
+    /** Called after entries were written to the log. They have replaced any old entries from the first index on. */
     default void onEntriesWritten(
             final long firstIndex, final DirectBuffer frames, final int offset, final int endOffset) {}
 
-    /** Returns whether a peer's log comes from another start of the cluster. All its other messages are then about that other log. */
+    /**
+     * Returns whether a peer's log is foreign: it comes from a separate start of the cluster with empty directories. The messages of that
+     * peer must then be ignored.
+     */
     default boolean isForeign(final int peerId) {
         return false;
     }

@@ -8,12 +8,13 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.channels.DatagramChannel;
 
-/** Finds the address at which another machine sees this machine. Also recognizes addresses that no other machine can use. */
+/** Finds the address that this machine uses to connect to another machine. Also recognizes addresses that no other machine can use. */
 public final class OwnHost {
     private OwnHost() {}
 
     /**
-     * Returns the address from which this machine connects to another one, in the form of a setting. Sends nothing to that machine.
+     * Returns the address from which this machine connects to another one, formatted as a host in the settings. Sends nothing to that
+     * machine.
      *
      * @param other address of the other machine, as {@code host:port}; the call blocks while a name is resolved
      * @throws IOException if the name is unknown, or there is no route
@@ -25,14 +26,14 @@ public final class OwnHost {
         }
         try (DatagramChannel channel = DatagramChannel.open()) {
             final InetAddress own = ((InetSocketAddress) channel.connect(target).getLocalAddress()).getAddress();
-            // The name of a network interface means nothing on other machines.
+            // Remove the IPv6 scope: it names a network interface, which means nothing on other machines.
             final String text = InetAddress.getByAddress(own.getAddress()).getHostAddress();
             return own instanceof Inet6Address ? "[" + text + "]" : text;
         }
     }
 
     /**
-     * Returns whether an address refers to the local machine wherever it is used.
+     * Returns whether an address is a loopback address on every machine.
      *
      * @param address {@code host:port}; the call blocks while a name is resolved
      */
@@ -42,8 +43,8 @@ public final class OwnHost {
     }
 
     /**
-     * Returns whether a host refers to the local machine wherever it is used. The only such name is {@code localhost}. On Debian, the name
-     * of a machine resolves to a loopback address, but only on that machine.
+     * Returns whether a host is a loopback address on every machine. Among host names, this is true only for {@code localhost}. On Debian,
+     * the name of a machine resolves to a loopback address, but only on that machine.
      *
      * @param address the address of the host on this machine
      */

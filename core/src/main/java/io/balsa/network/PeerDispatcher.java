@@ -39,9 +39,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles the messages that a Raft group receives: checks them, passes them to the core, and writes entries to the log.
  *
- * <p>The whole message is checked before the core or the log sees any part of it. The checks cover version and layout, the checksum of the
- * head, then checksum, index and term of every entry, and finally the values. An invalid message is counted and logged with the reason. The
- * transport then closes the connection, because after damage the start of the next message is unknown.
+ * <p>The whole message is checked before the core or the log sees any part of it. Version, layout and the checksum of the head are checked
+ * first. The next checks cover the values, and the checksum, index and term of every entry. An invalid message is counted and logged with
+ * the reason. The transport then closes the connection, because after damage the start of the next message is unknown.
  *
  * <p>Threading: the transport's thread. Ownership: buffers are borrowed for the call; entries are copied once, to the log. Allocates memory
  * only if a peer connects for the first time, for addresses, and if a message is invalid.
@@ -104,7 +104,7 @@ public final class PeerDispatcher implements FrameHandler {
     }
 
     /**
-     * Creates the dispatcher of a group whose members compare the origins of their logs and their states, and announce their addresses.
+     * Creates the dispatcher of a group whose members exchange log origins, state hashes and addresses.
      *
      * @param origins decides which messages are about this node's log
      */
@@ -318,7 +318,7 @@ public final class PeerDispatcher implements FrameHandler {
         if (PeerMessage.isOutOfRange(term, commitIndex, readRound)) {
             return "number out of range";
         }
-        // This node may have an entry with this index and term that is not the leader's. It must not be committed.
+        // This node may have a different entry with the same index and term. It must not commit that entry.
         if (origins.mayFollow(from, term, commitIndex, term)) {
             raft.onHeartbeat(from, term, commitIndex, readRound);
         }
@@ -349,7 +349,7 @@ public final class PeerDispatcher implements FrameHandler {
                 || PeerMessage.isOutOfRange(priority, commitIndex, commitTerm)) {
             return "number out of range";
         }
-        // If the sender lacks a committed entry, its log counts as empty, however long it is. Its term still counts.
+        // If the sender lacks a committed entry, its log counts as empty, whatever its length. Its term still counts.
         final boolean isBehind = origins.isBehind(from);
         raft.onVoteRequest(
                 from,

@@ -35,7 +35,7 @@ public final class PeerMessage {
     public static final int BLOCK_OFFSET = HEADER_OFFSET + MessageHeaderDecoder.ENCODED_LENGTH;
     /** Length of a message with an empty block, in bytes. No message is shorter. */
     public static final int MIN_LENGTH = BLOCK_OFFSET;
-    /** The highest value of the setting for the bytes of entries in one append request. */
+    /** Upper limit for the setting {@code append.max.bytes}, which limits the bytes of entries in one append request. */
     public static final int MAX_APPEND_BYTES = 16 << 20;
     /**
      * Length of the longest message in bytes. Every node accepts messages up to this length, regardless of its own settings, because the

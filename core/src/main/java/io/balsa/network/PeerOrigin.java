@@ -30,7 +30,7 @@ final class PeerOrigin {
     private long unseenIndex;
 
     private Kinship kinship = Kinship.SAME;
-    /** The {@link LogOrigin#changeCount} of this node's origin when it was compared with the peer's. */
+    /** The {@link LogOrigin#changeCount} of this node's origin at the last comparison with the peer's origin. */
     private int comparedChange = NEVER;
     /** The {@link LogOrigin#changeCount} of the origin that was sent to the peer. */
     private int toldChange = NEVER;
@@ -70,7 +70,7 @@ final class PeerOrigin {
         toldChange = own.changeCount();
     }
 
-    /** A connection was opened or closed. On the next connection, all origins are sent again. */
+    /** Called when a connection was opened or closed. On the next connection, both nodes send their origins again. */
     void onConnection() {
         hasSpoken = false;
         origin = Origin.NONE;
@@ -108,8 +108,8 @@ final class PeerOrigin {
     }
 
     /**
-     * For two logs of which only one has an origin: returns whether the other log may once have contained that origin. An older release may
-     * have deleted the entry.
+     * Returns whether only one log has an origin, and the other log may once have contained the same origin. An older release may have
+     * deleted that entry.
      */
     private boolean isUnseen() {
         return own.get().isKnown()

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  *   not committed   another              OPEN       a normal conflict, which Raft resolves
  * </pre>
  *
- * <p>If two logs have different origins, all their entries differ from the lower of the two origin indexes on. If such an entry has the
- * same index and term in both logs anyway, the logs are foreign to each other.
+ * <p>An origin is stored in a log entry. If two logs have different origins, they differ at the lower of the two origin indexes, and at all
+ * later indexes. If the logs still have the same term at one of these indexes, they are foreign to each other.
  *
  * <p>In two cases an origin is unknown, and the logs are assumed to be the same. The peer may use a protocol version without origins. Or an
  * older release may have deleted the entry with the origin.
@@ -106,15 +106,15 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns whether a peer's log belongs to this node's log, as far as this node knows. Only then are the peer's indexes meaningful for
-     * this node.
+     * Returns whether a peer's log has the same origin as this node's log, as far as this node knows. Only then are the peer's indexes
+     * meaningful for this node.
      */
     public boolean isSame(final int peerId) {
         final PeerOrigin peer = peer(peerId);
         return peer == null || peer.kinship() == Kinship.SAME;
     }
 
-    /** Returns the origin of a member's log, or {@link Origin#NONE} if it is not committed. */
+    /** Returns the origin of a member's log, or {@link Origin#NONE} if that origin is not committed. */
     public Origin committedOriginOf(final int memberId) {
         final PeerOrigin peer = peer(memberId);
         return peer != null && peer.isCommitted() ? peer.origin() : Origin.NONE;
@@ -152,8 +152,9 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns whether this node knows another leader of the same term, with another origin. Each start of the cluster elects its own
-     * leaders. A node without a committed origin may hear from both leaders, and keeps following the first one.
+     * Returns whether this node already knows a different leader of the same term, whose log has a different origin. Each start of the
+     * cluster elects its own leaders. A node without a committed origin may get messages from both leaders. It keeps following the first
+     * one.
      */
     private boolean isRival(final int leaderId, final long leaderTerm) {
         final int knownId = raft.leaderId();
@@ -195,8 +196,8 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns whether both logs have the same index and term at a place where they must differ. If the index is beyond this node's log, the
-     * last entry is compared. With an equal term, the core would mistake that entry for the peer's.
+     * Returns whether both logs have the same index and term at a place where their entries must differ. If the index is beyond this node's
+     * log, the last entry of this log is compared. If its term is equal, the core would wrongly assume that the peer has the same entry.
      */
     private boolean agreesWhereItCannot(final PeerOrigin peer, final long index, final long term) {
         final long heldIndex = Math.min(index, raft.lastIndex());

@@ -22,12 +22,12 @@ import java.util.function.IntPredicate;
 /**
  * Encodes the messages of a Raft group and gives them to the {@link Transport}.
  *
- * <p>It has the {@code send} methods of {@link io.balsa.consensus.RaftOutput}, which explains the parameters. So a subclass that implements
- * this interface needs only the other methods.
+ * <p>This class has the {@code send} methods of {@link io.balsa.consensus.RaftOutput}. That interface explains the parameters. A subclass
+ * that implements the interface needs to add only the other methods.
  *
- * <p>An append request consists of a new head and of the entries' bytes, exactly as the log stores them. The transport sends both with one
- * write. Entries are never encoded again, so they keep the leader's checksums. Only a witness gets modified entries, see
- * {@link WitnessEntries}.
+ * <p>An append request consists of a newly encoded head and the entries. The entries are sent exactly as the log stores them. The transport
+ * sends both with one write. Entries are never encoded again, so they keep the leader's checksums. Only a witness gets modified entries,
+ * see {@link WitnessEntries}.
  *
  * <p>Threading: the thread that calls the transport. Ownership: all buffers belong to this object or to the log, and no caller gets them.
  * Allocates nothing after construction, except while the buffer for witnesses grows.
@@ -85,8 +85,8 @@ public class PeerPublisher {
     }
 
     /**
-     * Selects the peers that get entries without payloads. The predicate must be true only for a peer that has reported on its current
-     * connection that it is a witness.
+     * Selects the peers that get entries without payloads. The predicate may be true only for a witness. The peer must have reported this
+     * role on its current connection.
      */
     public void withholdPayloadsFrom(final IntPredicate witnesses) {
         isWitness = witnesses;
@@ -137,7 +137,7 @@ public class PeerPublisher {
     }
 
     /**
-     * Sends entries, as many as are contiguous in the log and fit into the limit; see
+     * Sends as many entries as possible. They must be contiguous in the log's memory and fit into the size limit; see
      * {@link io.balsa.consensus.RaftOutput#sendAppendRequest}.
      *
      * @return the number of entries that were accepted, and their length in bytes, or {@link Taken#NOTHING}
@@ -267,7 +267,10 @@ public class PeerPublisher {
         return sender.send(peerId);
     }
 
-    /** Tells a peer the zone of this node; see {@link IndexReportHandler#onZone}. Returns true if the peer is too old to need it. */
+    /**
+     * Tells a peer the zone of this node; see {@link IndexReportHandler#onZone}. If the peer's protocol version has no zones, sends nothing
+     * and returns true.
+     */
     public boolean sendZone(final int peerId, final int number) {
         final int version = sender.version(peerId);
         zone.wrap(sender.begin(ZoneEncoder.TEMPLATE_ID, ZoneEncoder.BLOCK_LENGTH), PeerMessage.BLOCK_OFFSET)

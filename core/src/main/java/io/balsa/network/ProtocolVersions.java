@@ -32,7 +32,7 @@ public record ProtocolVersions(int oldest, int newest) {
     public static final int STATE_HASHES = 4;
     /** From this version on, nodes announce their addresses. */
     public static final int ANNOUNCEMENTS = 5;
-    /** From this version on, nodes report their zones, and read the rule that commits need two zones from the log and from snapshots. */
+    /** From this version on, nodes report their zones. They also understand the two-zone rule for commits in the log and in snapshots. */
     public static final int ZONES = 6;
     /** From this version on, a leader recognizes witnesses, and follows the rules for changing a membership that has witnesses. */
     public static final int WITNESSES = 7;
@@ -49,7 +49,7 @@ public record ProtocolVersions(int oldest, int newest) {
         return newest == NONE ? SPOKEN : new ProtocolVersions(SPOKEN.oldest, newest);
     }
 
-    /** Returns the oldest version with which a node can follow the rules of a membership. */
+    /** Returns the oldest protocol version that supports all features of a membership, such as witnesses or zones. */
     public static int neededFor(final Membership membership) {
         if (membership.witnessMask() != 0) {
             return WITNESSES;

@@ -11,43 +11,46 @@ import org.agrona.DirectBuffer;
  */
 public interface SnapshotMessageHandler {
     /**
-     * The leader of a term offers a snapshot.
+     * Called when the leader of a term offers a snapshot.
      *
-     * @param leastIndex another snapshot is also suitable if it contains this index; from 1 to the index of the offered one
+     * @param leastIndex the follower may use any other snapshot that includes this index; from 1 to the index of the offered snapshot
      */
     void onSnapshotOffer(int from, long term, SnapshotId id, long leastIndex);
 
-    /** A leader that this node may not follow now offers a snapshot. It waits for an answer, even if this node follows it later. */
+    /**
+     * Called for an offer from a leader that this node must not follow at the moment. That leader keeps waiting for an answer, even if this
+     * node follows it later.
+     */
     default void onIgnoredOffer(final int from, final long term, final SnapshotId id) {
         // Optional: only a group with origins ignores offers.
     }
 
     /**
-     * A node requests parts of a snapshot.
+     * Called when a node requests parts of a snapshot.
      *
      * @param fromPart number of the first part, from 0
      * @param partCount maximum number of parts to send, at least 1
      */
     void onSnapshotPull(int from, SnapshotId id, int fromPart, int partCount);
 
-    /** A part has arrived. Its bytes are not checked yet. */
+    /** Called when a part has arrived. Its bytes are not checked yet. */
     void onSnapshotPart(int from, SnapshotId id, int number, DirectBuffer buffer, int offset, int length);
 
-    /** Some bytes of a part have arrived. On a slow network, the rest may take seconds. */
+    /** Called when some bytes of a part have arrived. On a slow network, the rest may take seconds. */
     default void onSnapshotPartArriving(final int from) {
         // Optional: only needed to distinguish a node that is sending from a silent one.
     }
 
     /**
-     * The node does not have the requested snapshot.
+     * Called when the sender does not have the requested snapshot.
      *
      * @param newest the newest snapshot that it has; index 0 if it has none
      */
     void onSnapshotGone(int from, SnapshotId newest);
 
-    /** Called when a snapshot transfer has ended. This node may have offered the snapshot. */
+    /** Called when the sender reports that its snapshot transfer has ended. The offer may have come from this node. */
     void onSnapshotEnded(int from, long term, long index, boolean succeeded);
 
-    /** The connection to a member has ended. Messages that were being sent may be lost. */
+    /** Called when the connection to a member has ended. Messages that were being sent may be lost. */
     void onPeerDisconnected(int peerId);
 }

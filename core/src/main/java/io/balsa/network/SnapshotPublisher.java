@@ -34,7 +34,7 @@ public final class SnapshotPublisher {
     }
 
     /**
-     * Returns the length of the longest message with a part in bytes.
+     * Returns the length in bytes of the longest message that contains a snapshot part.
      *
      * @param maxPartLength length of the longest part
      */
@@ -55,7 +55,7 @@ public final class SnapshotPublisher {
     /**
      * Offers a snapshot.
      *
-     * @param leastIndex another snapshot is also suitable if it contains this index; from 1 to the index of the offered one
+     * @param leastIndex the follower may use any other snapshot that includes this index; from 1 to the index of the offered snapshot
      */
     public boolean sendOffer(final int peerId, final long term, final SnapshotId id, final long leastIndex) {
         offer.wrap(

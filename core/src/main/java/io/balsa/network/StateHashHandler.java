@@ -1,7 +1,7 @@
 package io.balsa.network;
 
 /**
- * Receives the hashes that other members compute of their states.
+ * Receives the state hashes of other members.
  *
  * <p>Threading: the transport's thread.
  */
@@ -19,11 +19,11 @@ public interface StateHashHandler {
         }
     };
 
-    /** A connection to a peer is ready. */
+    /** Called when a connection to a peer is ready. */
     void onPeerConnected(int peerId);
 
     /**
-     * A peer sends a hash of its state. Hashes of builds with different command versions cannot be compared.
+     * Receives a hash of a peer's state. Hashes of builds with different command versions cannot be compared.
      *
      * @param commandVersion newest command version that the state machine of the peer can apply
      * @param index index of the last applied entry, from 1

@@ -15,17 +15,19 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Detects a term that had two leaders, and removes the entries of the leader that the cluster has not followed.
  *
- * <p>A node with an old copy of its disk has forgotten its newest votes. Together with nodes that have not voted in such a term, it can
- * elect a second leader of that term. No rule can prevent this: these nodes see the same as after a plain restart while the others are
- * down, and must then elect a leader. Two logs now have different entries with the same index and term, which Raft takes for equal.
+ * <p>A node with an old copy of its disk has forgotten its newest votes. So it can vote a second time in a term. Together with nodes that
+ * have not voted in that term, it can elect a second leader. No rule can prevent this. For these nodes, the situation looks like a normal
+ * restart while the other nodes are down, and then they must elect a leader. Afterwards, two logs have different entries with the same
+ * index and term. Raft treats these entries as equal.
  *
- * <p>So the first entry of a term has a random stamp, and repeats the stamp of the term before it ({@link TermStart}). A follower must
- * store the first entry of its leader's term before the leader can count it for a commit. It compares both stamps with its own log then.
- * The first stamp reveals the second leader itself, and the previous stamp reveals it after a change of leader.
+ * <p>So the first entry of each term contains a random number, the stamp of the term. It also repeats the stamp of the previous term
+ * ({@link TermStart}). A follower must store the first entry of its leader's term before the leader can count that follower for a commit.
+ * When the follower receives this entry, it compares both stamps with its own log. If the first stamp differs, the current term has two
+ * leaders. If the second stamp differs, the previous term had two leaders.
  *
- * <p>A stamp is not compared if an older release started the term, or if a log no longer has the entry. A damaged entry counts as
- * missing if it is committed, because the node may never need it again. If it is not committed, the node stops. Otherwise it could
- * acknowledge entries of one leader to the other.
+ * <p>A stamp is not compared if an older release started the term, or if a log no longer has the entry. If the entry is damaged but
+ * committed, it counts as missing, because the node may never need it again. If the entry is damaged and not committed, the node stops.
+ * Otherwise, the node could acknowledge entries to one leader that it has received from the other leader.
  *
  * <p>Threading: the consensus duty cycle. Reads the log only at the start of a term.
  */
@@ -40,7 +42,10 @@ public final class TermStamps {
     private final LogRange range = new LogRange();
     private long reportedDamageIndex;
 
-    /** Creates the stamps of a process. The seed of its core must be random, and must be another one after each restart. */
+    /**
+     * Creates the stamps of a process. The stamp comes from the seed of the core. So this seed must be random, and must change with each
+     * restart.
+     */
     public TermStamps(final Raft raft, final LogStore log) {
         this.raft = raft;
         this.log = log;
@@ -51,7 +56,7 @@ public final class TermStamps {
     /**
      * Writes the payload of the first entry of this leader's term.
      *
-     * @return length of the payload in bytes; 0 for the first entry of a log, where any payload counts as an origin
+     * @return length of the payload in bytes; 0 for the first entry of a log, because any payload there would be read as an origin
      */
     public int write(final long index, final MutableDirectBuffer payload) {
         if (index == 1) {
@@ -64,10 +69,10 @@ public final class TermStamps {
     }
 
     /**
-     * Compares the first entry of an append with the log, and removes a term whose stamp differs.
+     * Compares the first entry of an append with the log, and removes the entries of a term whose stamp differs.
      *
      * @param term term of the leader
-     * @param prevTerm term of the entry before, in the leader's log
+     * @param prevTerm term of the preceding entry in the leader's log
      * @return first index that was removed, 0 for none
      */
     long removeOtherTerm(
@@ -90,7 +95,7 @@ public final class TermStamps {
         return fromIndex;
     }
 
-    /** Returns where a term starts if the log has it at this index with another stamp, otherwise 0. */
+    /** Returns the first index of a term, if the log has this term at the given index but with a different stamp. Otherwise returns 0. */
     private long startIfOther(final long index, final long term, final char stamp) {
         final long start = stamp == TermStart.NO_STAMP ? 0 : status.termStartIndex(index, term);
         final int held = stampAt(start);

@@ -38,7 +38,7 @@ public interface Transport extends AutoCloseable {
      * Replaces the nodes with which this node keeps connections. A connection stays open if only the address of its node changes. By default,
      * a transport keeps the nodes with which it was opened.
      *
-     * @param peers may include this node. Connections to all other nodes are closed, and the handler is not notified
+     * @param peers may include this node. Connections to nodes that are not in this list are closed, and the handler is not notified
      */
     default void setPeers(final Collection<PeerAddress> peers) {
         // Optional: without it, all members must be in the settings.

@@ -11,10 +11,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Copies entries into the form that a witness stores. Membership changes and the starts of terms, which contain the origin of the log, stay
- * as they are. Every other entry becomes an empty entry of the type {@link EntryType#WITHHELD}.
+ * Copies entries into the form that a witness stores. Membership changes stay as they are. So does the first entry of each term, because it
+ * may contain the origin of the log. Every other entry becomes an empty entry of the type {@link EntryType#WITHHELD}.
  *
- * <p>The leader does this to save bandwidth. The witness does it again, because the leader may not know yet that it is a witness.
+ * <p>The leader does this to save bandwidth. The witness converts the entries again, because the leader may not know yet that this node is
+ * a witness.
  *
  * <p>Threading: one owner. Ownership: the result is valid until the next {@link #copy}. Allocates memory only for a result that is longer than
  * all earlier ones.
@@ -23,13 +24,16 @@ final class WitnessEntries {
     private static final int WITHHELD_LENGTH = EntryFrame.alignedLength(0);
 
     private final FrameChecksum checksum = new FrameChecksum();
-    /** Computes the checksums for entries of the log, whose buffers change. A {@link FrameChecksum} would allocate memory each time. */
+    /**
+     * Checks the entries of the log, which are in changing buffers. A {@link FrameChecksum} would allocate memory whenever the buffer
+     * changes.
+     */
     private final CRC32C crc = new CRC32C();
 
     private ByteBuffer bytes = ByteBuffer.allocateDirect(0);
     private UnsafeBuffer buffer = new UnsafeBuffer(bytes);
 
-    /** Returns the bytes to send for entries of the log. Damaged entries stay as they are, because a new seal would hide the damage. */
+    /** Returns the bytes to send for entries of the log. Damaged entries stay as they are, because a new checksum would hide the damage. */
     ByteBuffer toSend(final LogRange range) {
         crc.reset();
         crc.update(range.bytes());

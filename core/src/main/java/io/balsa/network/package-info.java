@@ -13,8 +13,8 @@
  * transports: {@code tcp}, and {@code inprocess} for tests and benchmarks.
  *
  * <p>Members of different releases use the newest protocol version that both support ({@link io.balsa.network.ProtocolVersions}). The
- * transport knows this version for each connection. If a message needs a newer version, it is not sent, and the sender is told so, as if
- * the queue were full.
+ * transport knows this version for each connection. A message that needs a newer version is not sent. The sender then gets the same result
+ * as for a full queue.
  *
  * <p>Sending never blocks. A message is either accepted as a whole or rejected. The core has no queue of unsent messages; it offers a
  * message again if it is still useful. A received message is used only after its checksums and lengths have been verified.

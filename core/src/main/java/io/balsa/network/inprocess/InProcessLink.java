@@ -26,7 +26,7 @@ final class InProcessLink implements ControlledMessageHandler {
     private final FrameHandler handler;
     private final NetworkCounters counters;
 
-    /** The session that the handler knows. The wire may already have a newer one. */
+    /** The session number of the wire that was last reported to the handler. The wire may already have a newer one. */
     private int session = Wire.DOWN;
 
     InProcessLink(

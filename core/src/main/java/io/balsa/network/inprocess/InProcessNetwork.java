@@ -20,14 +20,14 @@ public final class InProcessNetwork {
 
     private final int[] nodeIds;
     private final int maxMessageLength;
-    /** One wire for each pair of nodes. It is stored under both orders of their ids. */
+    /** One wire for each pair of nodes. Each wire is stored twice: under (a, b) and under (b, a). */
     private final Int2ObjectHashMap<Int2ObjectHashMap<Wire>> wires = new Int2ObjectHashMap<>();
 
     /**
      * Creates the wires. A wire is connected when both of its nodes have joined.
      *
      * @param maxMessageLength length of the longest message in bytes; see {@link io.balsa.network.PeerPublisher#maxMessageLength}
-     * @param nodeIds different ids of all nodes
+     * @param nodeIds ids of all nodes, without duplicates
      */
     public InProcessNetwork(final int maxMessageLength, final int... nodeIds) {
         this.nodeIds = nodeIds.clone();

@@ -37,7 +37,7 @@ public final class InProcessTransport implements Transport {
         return link != null && link.offer(message, offset, length, body);
     }
 
-    /** Returns the newest version, because all nodes in a process have the same release and no limit. */
+    /** Returns the newest version, because all nodes in a process run the same release, and none is limited to an older version. */
     @Override
     public int version(final int peerId) {
         final InProcessLink link = linkById.get(peerId);

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The connection between two nodes: a ring buffer for each direction, and the state of the connection.
  *
- * <p>Each time the connection is restored, it gets a new session number. Every message contains this number. When a session ends, its
- * messages are lost, even if they are still in the ring.
+ * <p>Each time the connection is restored, it gets a new session number. Every message contains this number. A session lasts until the
+ * connection is interrupted. When a session ends, its messages are lost, even if they are still in the ring.
  *
  * <p>Threading: each ring has one producer and one consumer, which are the nodes at its ends. Any thread may call all other methods.
  */

@@ -34,7 +34,7 @@ final class ConnectionLog {
         }
     }
 
-    /** Called with the time for which a connection has lasted. */
+    /** Called regularly while a connection is open. {@code ns} is the time since it was opened. */
     void onHeld(final long ns, final int version, final SocketChannel channel) {
         if (!isSteady && ns >= STEADY_NS) {
             isSteady = true;

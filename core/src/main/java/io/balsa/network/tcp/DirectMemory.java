@@ -23,7 +23,7 @@ final class DirectMemory {
         try {
             larger = ByteBuffer.allocateDirect(capacity);
         } catch (final OutOfMemoryError e) {
-            // The JVM also throws this error for the limit of direct memory. The heap is intact.
+            // Only the limit for direct memory is reached. The heap is not affected, so the node can continue.
             return null;
         }
         larger.put(0, smaller, 0, smaller.capacity());

@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Reads the first message of a connection, and no further byte. The next reader of the connection needs the following bytes.
+ * Reads only the first message of a connection. Later bytes stay in the socket, for the next reader of the connection.
  *
  * <p>Threading: one thread. Ownership: the message is borrowed until {@link #clear}.
  */
@@ -37,7 +37,7 @@ final class HandshakeReader {
     /**
      * Creates a reader.
      *
-     * @param isPossibleLength returns whether a message can have a length up to the maximum, in bytes
+     * @param isPossibleLength returns whether a length in bytes is valid for a message; the reader checks the maximum itself
      */
     HandshakeReader(final IntPredicate isPossibleLength, final int maxLength) {
         this.isPossibleLength = isPossibleLength;

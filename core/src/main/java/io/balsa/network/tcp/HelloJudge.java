@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The newer connection replaces the older one, which may be dead: the other node may have restarted without this node noticing. An older
  * connection must not replace a newer one. Otherwise a delayed Hello would break the connection that replaced it.
  *
- * <p>Any node of the cluster may send an Introduction, even if it is not known yet. The Introduction is ignored while that node has a
- * connection. So a copy of a running node cannot replace its address in this way.
+ * <p>An Introduction is a message with the sender's own address. Any node of the cluster may send one, even if this node does not know the
+ * sender yet. The Introduction is ignored while the sender has a connection. So a copy of a running node cannot use an Introduction to
+ * replace the address of the original.
  *
  * <p>Threading: the transport's thread.
  */
@@ -115,7 +116,7 @@ final class HelloJudge {
         return NodeCertificate.mismatch(channel, from.clusterId(), from.nodeId());
     }
 
-    /** A connection has not begun with a Hello. */
+    /** Called if a connection did not begin with a valid Hello or Introduction. */
     void onNoHello(final SocketChannel channel, final HandshakeReader message) throws IOException {
         if (TlsRecord.isHandshake(message.buffer().getShort(0, ByteOrder.BIG_ENDIAN))) {
             report(channel, "the other side uses TLS, but tls.mode of this node is OFF");
@@ -126,7 +127,10 @@ final class HelloJudge {
         }
     }
 
-    /** Reads the whole greeting, because a socket that is closed with unread bytes sends a reset. The client could then miss the answer. */
+    /**
+     * Returns whether the first message comes from a client. Reads that whole message, because closing a socket with unread bytes sends a
+     * TCP reset. The client could then miss the answer.
+     */
     private static boolean isClient(final SocketChannel channel, final HandshakeReader message) throws IOException {
         if (WireFrame.length(message.buffer(), 0) != ClientFrame.HEAD_LENGTH + ClientHelloDecoder.BLOCK_LENGTH) {
             return false;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the transport's thread.
  */
 final class InboundHandshake implements Consumer<SelectionKey> {
-    /** A connection whose place is needed has the time limit divided by this number. */
+    /** While other connections wait for a free handshake object, the time limit is divided by this number. */
     private static final int SHORT_PART = 20;
 
     private final HelloJudge judge;
@@ -91,7 +91,7 @@ final class InboundHandshake implements Consumer<SelectionKey> {
     /**
      * Ends the handshake if it takes too long. Returns the number of ended handshakes.
      *
-     * @param isInTheWay whether the short time limit applies, because other connections may be waiting for this place
+     * @param isInTheWay whether the short time limit applies, because other connections may be waiting for this object
      */
     int doWork(final long nowNs, final boolean isInTheWay) {
         if (isFree()) {

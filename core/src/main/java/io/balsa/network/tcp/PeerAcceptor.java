@@ -20,20 +20,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts connections from members. Only a fixed number of connections can be in their handshake at the same time. Further connections wait
- * in the operating system's backlog. Handshakes have a time limit, so there will be space again. While connections have to wait, the first
- * message has a much shorter time limit. A member sends that message at once. Otherwise, a port scanner could keep a member in the backlog
- * until the member gives up.
+ * in the operating system's backlog. Handshakes have a time limit, so these connections are accepted later.
  *
- * <p>A connection that has sent the first message of a TLS handshake has the whole time, because a distant member needs it. This applies to
- * at most half of the places. Otherwise, connections that stop after this message could keep all members out. A steady stream of such
- * connections still delays a distant member, until it gets one of those places.
+ * <p>While connections wait in the backlog, the time limit for the first message is much shorter. This does not affect a member, because it
+ * sends that message at once. Without the short limit, a port scanner could keep a member in the backlog until the member gives up.
+ *
+ * <p>A connection that has started a TLS handshake keeps the full time limit, because a distant member needs that time. At most half of the
+ * handshake slots get this exception. Otherwise, connections that stall after their first TLS message could block all members. Many stalled
+ * connections still delay a distant member, until it gets a slot with the full time limit.
  *
  * <p>Threading: the transport's thread.
  */
 final class PeerAcceptor implements Consumer<SelectionKey> {
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
     private static final int BACKLOG = 64;
-    /** A lasting failure is logged again after this time. */
+    /** A failure that continues is logged again after this time. */
     private static final long REPORT_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final Selector selector;
@@ -104,8 +105,8 @@ final class PeerAcceptor implements Consumer<SelectionKey> {
     }
 
     /**
-     * Returns whether an address belongs to this machine. If a port is taken, the JVM throws the same exception, and its text depends on
-     * the system's language.
+     * Returns whether an address belongs to this machine. The exception from bind does not tell this: the JVM throws the same type for a
+     * port that is in use. The text of the exception depends on the system's language.
      */
     private static boolean hasAddress(final SelectorProvider provider, final InetAddress address) {
         try (ServerSocketChannel anyPort = provider.openServerSocketChannel()) {

@@ -32,23 +32,23 @@ import org.jspecify.annotations.Nullable;
  *     +------------+-------------+-------------+--------------+   failed, refused, timed out, lost
  * </pre>
  *
- * <p>Only the node with the higher id sends a Hello. A node that announces its address also sends Introductions while it has no connection.
- * If it has the lower id, it sends an Introduction instead of a Hello. Otherwise it sends an Introduction directly before each Hello. The
- * member can then connect, or accept the Hello. So a member that has lost its disk hears of this node with the first attempt that reaches
- * it.
+ * <p>Only the node with the higher id sends a Hello. A node that announces its address also sends Introductions, which contain this
+ * address, while it has no connection. If its id is lower than the member's, it sends only Introductions, so that the member can connect.
+ * If its id is higher, it sends an Introduction directly before each Hello, so that the member can accept the Hello. So even a member that
+ * has lost its disk learns this node's address from the first attempt that reaches it.
  *
  * <p>Threading: the transport's thread.
  */
 final class PeerDialer implements Consumer<SelectionKey> {
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
     /**
-     * Longest wait for the first answer of the peer's machine. The operating system repeats its request after one second, and then waits longer and
-     * longer. So a new attempt connects sooner when a network failure ends.
+     * Longest wait for the first answer of the peer's machine. The operating system repeats the connection request after one second, and
+     * then at growing intervals. So after a network failure, a new attempt succeeds sooner than the old one would.
      */
     private static final long FIRST_ANSWER_NS = 2_000_000_000L;
     /**
      * Number of attempts to send the Hello after an Introduction. With optional TLS, only every second attempt reaches a peer without TLS.
-     * With a single Hello attempt, only the Introductions would reach such a peer.
+     * If Introduction and Hello alternated, that peer could get only the Introductions.
      */
     private static final int HELLO_ATTEMPTS = 2;
 
@@ -135,7 +135,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
                     phase = Phase.FAILED;
                     return 1;
                 }
-                // The next attempt may follow quickly only if the connection was stable.
+                // Reset the pause between attempts only after the connection has been stable for a while.
                 if (link.connectedForNs(nowNs) > settings.reconnectMaxNs()) {
                     backoff.reset();
                 }

@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * Sends messages to one member, receives its messages, and detects dead connections. The link continues to exist if the connection changes.
  *
  * <p>A message is written immediately if the queue is empty. Bytes that the socket does not accept are copied to the queue, and written
- * when the socket is writable again. If the connection breaks, the queue is cleared. These messages are lost, and the next connection
- * starts with a complete message.
+ * when the socket is writable again. If the connection breaks, the queue is cleared. These messages are lost, so the next connection never
+ * starts in the middle of a message.
  *
- * <p>If the connection breaks while a message is offered, it is closed immediately. But the handler is told only by {@link #accept} or
- * {@link #doWork}. The core calls {@code offer}, and must not be called back during this call.
+ * <p>If the connection breaks while a message is offered, it is closed immediately. But the handler is notified only later, in
+ * {@link #accept} or {@link #doWork}. The reason is that the core calls {@code offer}, and must not be called back during that call.
  *
  * <p>Threading: the transport's thread. Ownership: see {@link io.balsa.network.Transport} and {@link io.balsa.network.FrameHandler}.
  * Allocates nothing while the connection is open.

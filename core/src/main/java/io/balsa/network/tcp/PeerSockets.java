@@ -16,7 +16,7 @@ import java.nio.channels.SocketChannel;
 final class PeerSockets {
     private PeerSockets() {}
 
-    /** Configures a connection. It never blocks, sends small messages immediately, and has the buffer sizes from the settings. */
+    /** Configures a connection so that it never blocks, sends small messages immediately, and has the buffer sizes from the settings. */
     static void configure(final SocketChannel channel, final TcpSettings settings) throws IOException {
         channel.configureBlocking(false);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -39,7 +39,7 @@ final class PeerSockets {
     /**
      * Starts to connect.
      *
-     * @throws IOException also if this process cannot use the address at all
+     * @throws IOException if the attempt fails, or if this process cannot use this type of address
      */
     static boolean connect(final SocketChannel channel, final InetSocketAddress address) throws IOException {
         try {
@@ -53,7 +53,7 @@ final class PeerSockets {
         }
     }
 
-    /** Returns the address of the other side, for messages. */
+    /** Returns the address of the other side, for log messages. */
     static String remoteAddress(final SocketChannel channel) {
         try {
             final SocketAddress address = channel.getRemoteAddress();

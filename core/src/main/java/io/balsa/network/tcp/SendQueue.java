@@ -127,7 +127,7 @@ final class SendQueue {
         try {
             written = (int) (count == 1 ? channel.write(gathered[0]) : channel.write(gathered, 0, count));
         } finally {
-            // The body is borrowed. A remaining reference would keep a log segment in memory.
+            // The body is borrowed. If this array kept a reference to it, it would keep a log segment in memory.
             gathered[0] = nothing;
             gathered[1] = nothing;
             gathered[2] = nothing;

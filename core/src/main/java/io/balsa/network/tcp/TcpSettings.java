@@ -3,13 +3,14 @@ package io.balsa.network.tcp;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The sizes and times of a {@link TcpTransport}. Create them with {@link #forMessagesUpTo}, and change single values in copies.
+ * The sizes and times of a {@link TcpTransport}. Create the settings with {@link #forMessagesUpTo}. The {@code with} methods return copies
+ * with other values.
  *
- * @param maxMessageLength length of the longest message in bytes, sent or received; must be equal on every node. If a peer states a longer
- *     message, its connection is closed
+ * @param maxMessageLength length of the longest message in bytes, sent or received; must be equal on every node. If a peer starts to send a
+ *     longer message, its connection is closed
  * @param sendQueueBytes size of the queue for each peer. It grows for a single longer message
  * @param receiveBufferBytes size of the receive buffer for each peer. It grows for a single longer message
- * @param socketSendBufferBytes SO_SNDBUF; 0 for the operating system's default, which adapts
+ * @param socketSendBufferBytes SO_SNDBUF; 0 for the operating system's default, which adapts to the traffic
  * @param socketReceiveBufferBytes SO_RCVBUF; 0 for the operating system's default
  * @param maxPendingHandshakes maximum number of connections whose handshake is not complete, at least 1
  * @param handshakeTimeoutNs longest time from the start of a connection to the end of its handshake, which takes three round trips with TLS
@@ -60,7 +61,8 @@ public record TcpSettings(
     }
 
     /**
-     * Returns settings for networks whose round trip is much shorter than the reconnect pause of 10 to 250 ms.
+     * Returns the default settings. They suit networks whose round trip is much shorter than the pause between connection attempts, which
+     * is 10 to 250 ms.
      *
      * @param maxMessageLength length of the longest message in bytes
      */

@@ -23,23 +23,24 @@ import org.agrona.collections.Int2ObjectHashMap;
 /**
  * Sends messages between members over TCP.
  *
- * <p>Two members share one connection for both directions. The member with the higher id opens it. A single connection has two advantages:
- * the answers also carry TCP's acknowledgements, and silence in one direction is noticed. Because it is always the same side that connects,
- * the members never open two connections at the same time.
+ * <p>Two members share one connection for both directions. The member with the higher id opens it. A single connection has two advantages.
+ * Answers also carry TCP's acknowledgements. And a node notices a dead connection even if only one direction has failed. Because it is
+ * always the same side that connects, the members never open two connections at the same time.
  *
  * <p>All sockets are registered with the selector that is given to the constructor. Each key has a {@code Consumer<SelectionKey>} as its
  * attachment. For each ready key, the owner of the selector must call this attachment. It must also call {@link #doWork} once per
  * selection, and at least every few milliseconds. No method blocks.
  *
- * <p>Threading: the thread that selects makes all calls. Ownership: see {@link Transport}. Each peer has a send queue and a receive
- * buffer, and each pending handshake a few bytes. A peer's buffers grow with the first longer message. Nothing else is allocated while connections are open.
+ * <p>Threading: the thread that selects makes all calls. Ownership: see {@link Transport}. Each peer has a send queue and a receive buffer,
+ * and each pending handshake has a small buffer. A peer's buffers grow if a message does not fit. Nothing else is allocated while
+ * connections are open.
  */
 public final class TcpTransport implements Transport {
-    /** An attempt's number consists of the node's start time and a counter. This is the number of bits of the counter. */
+    /** The number of a connection attempt consists of the node's start time and a counter. This is the number of bits of the counter. */
     private static final int ATTEMPT_BITS = 20;
 
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
-    /** Pause after a lack of memory for a new peer. The JVM blocks for half a second before it reports this. */
+    /** Time until the next attempt, if there was no memory for a new peer. Each failed allocation blocks the thread for half a second. */
     private static final long MEMORY_RETRY_NS = TimeUnit.SECONDS.toNanos(30);
 
     private record Peer(PeerLink link, PeerDialer dialer) {
@@ -67,7 +68,8 @@ public final class TcpTransport implements Transport {
      * @param versions the protocol versions that the node supports
      * @param bindAddress the address to listen on; port 0 for any free port
      * @param members all members of the cluster; may include this node
-     * @param startMs start time of the node, from a clock that continues during restarts. It identifies the newest connection of a node
+     * @param startMs start time of the node, from a clock that keeps running while the node is down. Peers use it to recognize the newest
+     *     connection of this node
      * @param handler receives the messages
      * @throws io.balsa.network.TransportException if the port cannot be opened
      */
@@ -82,8 +84,8 @@ public final class TcpTransport implements Transport {
             final TcpSettings settings,
             final NetworkCounters counters) {
         handshake = new Handshake(identity, versions);
-        // A later start has higher numbers. If the clock was set back, an old connection on the other side blocks new
-        // ones. This lasts until the other side notices that the old connection is silent.
+        // After a restart, the attempts have higher numbers than before. If the clock was set back, an old connection
+        // on the other side blocks new ones. This lasts until the other side notices that the old connection is silent.
         final long firstAttempt = startMs << ATTEMPT_BITS;
         newPeer = address -> {
             final PeerLink link = new PeerLink(address.nodeId(), handshake, handler, settings, counters);
@@ -144,8 +146,8 @@ public final class TcpTransport implements Transport {
     }
 
     /**
-     * Adds a new peer if there is memory for its buffers. Otherwise the node continues without it. It must not stop, because all members
-     * add the peer at the same time.
+     * Adds a new peer if there is memory for its buffers. Otherwise the node continues without it. The node must not stop: all members add
+     * the peer at the same time, so all could stop together.
      */
     private void tryAddWaiting(final long nowNs) {
         try {

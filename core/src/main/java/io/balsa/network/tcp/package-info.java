@@ -11,7 +11,8 @@
  * </pre>
  *
  * <p>A connection starts with a handshake, in which both sides check each other's identity ({@code Handshake}). Then the {@code PeerLink}
- * of that member takes over the connection. The link and its buffers exist as long as the node is a peer, while connections may change.
+ * of that member takes over the connection. The link and its buffers exist as long as that node is a peer. They are reused for each new
+ * connection.
  *
  * <p>If a message is damaged or too long, its connection is closed and the error is counted in {@link io.balsa.network.NetworkCounters}. A
  * node with nothing to send sends keep-alives. So if a connection is silent for too long, it is dead.
