@@ -28,6 +28,9 @@ import java.util.concurrent.CompletionStage;
  * Acquires and releases locks for clients of etcd. An election is a lock, too: its holder is the leader. {@link KvLockKeys} describes how the
  * clients wait.
  *
+ * <p>All calls with the same lease use the same key, even on different nodes. So each call writes the key, and a call that fails deletes the
+ * key only if it was the last writer. Otherwise, a cancelled call could release the lock that its retry has acquired.
+ *
  * <p>Threading: any thread.
  */
 final class Locks {
@@ -76,35 +79,32 @@ final class Locks {
                         .thenApply(response -> KvLeaseLayout.granted(response).id());
     }
 
-    /** Creates the key of a client, and waits for its turn, unless it already holds the lock. */
+    /** Writes the key of a client, and waits for its turn, unless it already holds the lock. */
     private CompletionStage<Boolean> enter(
             final byte[] name, final long leaseId, final byte[] value, final CompletableFuture<ClientKey> acquired) {
         final KvLockKeys keys = new KvLockKeys(name);
         final byte[] key = keys.key(leaseId);
+        // Only a call that finds its key must visit the whole queue.
         final KvTxn transaction = KvTxn.create()
-                .when(KvCompare.isMissing(key))
-                .then(KvPut.of(key, value).lease(leaseId))
-                .orElse(KvRead.of(KvRange.key(key)), keys.holder().keysOnly());
+                .then(
+                        KvTxn.create()
+                                .when(KvCompare.isMissing(key))
+                                .orElse(
+                                        KvRead.of(KvRange.key(key)).keysOnly(),
+                                        keys.holder().keysOnly()),
+                        KvPut.of(key, value).lease(leaseId));
         return store.command(transaction.toCommand()).thenCompose(response -> {
             final KvTxnResult result = KvTxnResult.decode(response);
-            if (result.isThen()) {
-                final ClientKey own = new ClientKey(key, leaseId, result.revision());
-                return awaitTurn(name, own, CompletableFuture.completedFuture(own), acquired);
+            final KvTxnResult before = (KvTxnResult) result.results().get(0);
+            final long written = result.revision();
+            if (before.isThen()) {
+                return awaitTurn(name, new ClientKey(key, leaseId, written), written, acquired);
             }
-            final KvRecord found = result.records(0).records().get(0);
-            final KvRecord holder = result.records(1).records().get(0);
-            final ClientKey own = new ClientKey(key, leaseId, found.createRevision());
-            final CompletionStage<ClientKey> entered = Arrays.equals(found.value(), value)
-                    ? CompletableFuture.completedFuture(own)
-                    : publish(own, value).thenApply(published -> {
-                        if (!published.isThen()) {
-                            throw EtcdError.LEASE_NOT_FOUND.exception();
-                        }
-                        return own;
-                    });
-            return Arrays.equals(holder.key(), key)
-                    ? entered.thenApply(acquired::complete)
-                    : awaitTurn(name, own, entered, acquired);
+            final ClientKey own = new ClientKey(
+                    key, leaseId, before.records(0).records().get(0).createRevision());
+            return Arrays.equals(before.records(1).records().get(0).key(), key)
+                    ? CompletableFuture.completedFuture(acquired.complete(own))
+                    : awaitTurn(name, own, written, acquired);
         });
     }
 
@@ -119,22 +119,19 @@ final class Locks {
      * Waits until a client holds the lock. If the client gets an error or cancels the call, its key is deleted. Otherwise, a client would
      * get the lock without expecting it.
      *
-     * @param entered completes when the key has the value that the client wants
+     * @param written revision at which this call has written the key
      */
     private CompletionStage<Boolean> awaitTurn(
-            final byte[] name,
-            final ClientKey own,
-            final CompletionStage<ClientKey> entered,
-            final CompletableFuture<ClientKey> acquired) {
-        return entered.thenCompose(done -> await(name, own, acquired))
-                .thenCompose(done -> checked(own))
+            final byte[] name, final ClientKey own, final long written, final CompletableFuture<ClientKey> acquired) {
+        return await(name, own, acquired)
+                .thenCompose(done -> confirm(own, written))
                 .thenApply(done -> {
                     if (!acquired.complete(own)) {
                         throw new CancellationException();
                     }
                     return true;
                 })
-                .exceptionallyCompose(failure -> release(own)
+                .exceptionallyCompose(failure -> delete(own, KvCompare.unchanged(own.key, written))
                         .handle((revision, unknown) -> failure)
                         .thenCompose(CompletableFuture::failedFuture));
     }
@@ -142,7 +139,6 @@ final class Locks {
     /** Waits until there is no older key. */
     private CompletionStage<Void> await(final byte[] name, final ClientKey own, final CompletableFuture<?> acquired) {
         if (acquired.isDone()) {
-            // The key must be deleted before the client tries again, or the new attempt would reuse this key.
             return CompletableFuture.failedFuture(new CancellationException());
         }
         final byte[] query = new KvLockKeys(name).previous(own.token).toQuery();
@@ -163,20 +159,35 @@ final class Locks {
         });
     }
 
-    /** Checks that a client still has its key. Otherwise, the next client may hold the lock already. */
-    private CompletionStage<ClientKey> checked(final ClientKey own) {
+    /**
+     * Checks that a client still has its key. Otherwise, the next client may hold the lock already. If another call has written the key
+     * since, that call could still delete it. So the key is written again.
+     */
+    private CompletionStage<Void> confirm(final ClientKey own, final long written) {
         final byte[] query = KvLockKeys.own(own.key, own.token).toQuery();
-        return store.query(query, ReadMode.LINEARIZABLE).thenApply(response -> {
-            if (KvRecords.decode(response).records().isEmpty()) {
-                throw EtcdError.LEASE_NOT_FOUND.exception();
+        return store.query(query, ReadMode.LINEARIZABLE).thenCompose(response -> {
+            final List<KvRecord> found = KvRecords.decode(response).records();
+            if (!found.isEmpty() && found.get(0).modRevision() == written) {
+                return CompletableFuture.completedFuture(null);
             }
-            return own;
+            final KvTxn again = KvTxn.create()
+                    .when(own.isHeld())
+                    .then(KvPut.keepingValue(own.key).keepingLease());
+            return store.command(again.toCommand()).thenAccept(result -> {
+                if (!KvTxnResult.decode(result).isThen()) {
+                    throw EtcdError.LEASE_NOT_FOUND.exception();
+                }
+            });
         });
     }
 
     /** Releases a lock, or stops waiting for it. The result is the newest revision. */
     CompletionStage<Long> release(final ClientKey own) {
-        final KvTxn transaction = KvTxn.create().when(own.isHeld()).then(KvDelete.of(KvRange.key(own.key)));
+        return delete(own, own.isHeld());
+    }
+
+    private CompletionStage<Long> delete(final ClientKey own, final KvCompare condition) {
+        final KvTxn transaction = KvTxn.create().when(condition).then(KvDelete.of(KvRange.key(own.key)));
         return store.command(transaction.toCommand())
                 .thenApply(response -> KvTxnResult.decode(response).revision());
     }

@@ -15,9 +15,11 @@ import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvWatchHub;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class LocksTest {
     private static final byte[] NAME = "lock".getBytes(UTF_8);
@@ -49,7 +51,7 @@ final class LocksTest {
     }
 
     @Test
-    void shouldLeaveTheQueueWhenTheNewValueOfACandidateIsRejected() throws Exception {
+    void shouldLeaveTheQueueWhenTheSecondCallOfACandidateFails() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);
                 NodeStoreAccess store = new NodeStoreAccess(node.node());
                 KvWatchHub hub = new KvWatchHub(
@@ -63,10 +65,8 @@ final class LocksTest {
             final byte[] key = new KvLockKeys(NAME).key(lease);
             store.command(KvTxn.create().then(KvPut.of(key, NAME).lease(lease)).toCommand())
                     .get();
-            final StoreAccess flaky = new BeforeSecondCommand(
-                    store, () -> CompletableFuture.failedFuture(EtcdError.NO_LEADER.exception()));
 
-            assertThatThrownBy(() -> new Locks(flaky, hub)
+            assertThatThrownBy(() -> new Locks(new WithoutReads(store), hub)
                             .acquire(NAME, lease, new byte[0])
                             .get())
                     .hasMessageContaining("no leader");
@@ -89,13 +89,14 @@ final class LocksTest {
             store.keepHistory();
             final Locks.ClientKey leader =
                     new Locks(store, hub).acquire(NAME, 0, NAME).get();
-            final StoreAccess slow =
-                    new BeforeSecondCommand(store, () -> store.command(KvLeaseLayout.revoke(leader.leaseId())));
+            store.command(KvLeaseLayout.revoke(leader.leaseId())).get();
 
-            assertThatThrownBy(() -> new Locks(slow, hub)
+            assertThatThrownBy(() -> new Locks(store, hub)
                             .acquire(NAME, leader.leaseId(), new byte[0])
                             .get())
-                    .hasMessageContaining("lease not found");
+                    .cause()
+                    .extracting(EtcdError::statusOf)
+                    .isEqualTo(EtcdError.LEASE_NOT_FOUND.status());
         }
     }
 
@@ -130,6 +131,95 @@ final class LocksTest {
         }
     }
 
+    /** The retry may reach another node, so its command can be applied before the cancelled call has deleted its key. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheKeyOfARetryWhenACancelledCallEndsLate(final boolean isFreeBeforeRetry) throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder);
+                NodeStoreAccess store = new NodeStoreAccess(node.node());
+                KvWatchHub hub = new KvWatchHub(
+                        query -> store.query(query, ReadMode.LOCAL).join(), 1)) {
+            store.keepHistory();
+            final Locks locks = new Locks(store, hub);
+            final Locks.ClientKey holder = locks.acquire(NAME, 0, NAME).get();
+            final long lease = grant(store);
+            final SecondCommandHeld slow = new SecondCommandHeld(store);
+            new Locks(slow, hub).acquire(NAME, lease, NAME).cancel(false);
+            final byte[] cleanUp = slow.held.get();
+
+            if (isFreeBeforeRetry) {
+                locks.release(holder).toCompletableFuture().get();
+            }
+            // The store applies the commands of one gateway in their order.
+            final CompletableFuture<Locks.ClientKey> retry = locks.acquire(NAME, lease, NAME);
+            store.command(cleanUp).get();
+            locks.release(holder).toCompletableFuture().get();
+
+            assertHolds(locks, retry.get());
+        }
+    }
+
+    /** Here, even the first command of the cancelled call is applied after that of the retry. */
+    @Test
+    void shouldKeepTheLockOfARetryWhenACancelledCallStartsLate() throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder);
+                NodeStoreAccess store = new NodeStoreAccess(node.node());
+                KvWatchHub hub = new KvWatchHub(
+                        query -> store.query(query, ReadMode.LOCAL).join(), 1)) {
+            store.keepHistory();
+            final Locks locks = new Locks(store, hub);
+            final Locks.ClientKey holder = locks.acquire(NAME, 0, NAME).get();
+            final long lease = grant(store);
+            final CompletableFuture<Locks.ClientKey> retry = locks.acquire(NAME, lease, NAME);
+            final SecondCommandHeld slow = new SecondCommandHeld(store);
+            new Locks(slow, hub).acquire(NAME, lease, NAME).cancel(false);
+            final byte[] cleanUp = slow.held.get();
+
+            locks.release(holder).toCompletableFuture().get();
+            final Locks.ClientKey own = retry.get();
+            store.command(cleanUp).get();
+
+            assertHolds(locks, own);
+        }
+    }
+
+    private static long grant(final StoreAccess store) {
+        return KvLeaseLayout.granted(
+                        store.command(KvLeaseLayout.grant(0, 60_000)).join())
+                .id();
+    }
+
+    private static void assertHolds(final Locks locks, final Locks.ClientKey own) {
+        assertThat(locks.holder(NAME).toCompletableFuture().join().records())
+                .extracting(found -> found.createRevision() + " " + found.leaseId() + " " + found.valueText())
+                .containsExactly(own.token() + " " + own.leaseId() + " lock");
+    }
+
+    /** Access to a store that sends only the first command. The test gets the second one. */
+    private static final class SecondCommandHeld implements StoreAccess {
+        private final StoreAccess store;
+        private final AtomicInteger count = new AtomicInteger();
+        private final CompletableFuture<byte[]> held = new CompletableFuture<>();
+
+        SecondCommandHeld(final StoreAccess store) {
+            this.store = store;
+        }
+
+        @Override
+        public CompletableFuture<byte[]> command(final byte[] command) {
+            if (count.incrementAndGet() == 1) {
+                return store.command(command);
+            }
+            held.complete(command);
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
+            return store.query(query, mode);
+        }
+    }
+
     /** Access to a store that delays its first answers. After the delay, everything runs on the thread that ends the delay. */
     private record Late(StoreAccess store, CompletableFuture<Void> answers) implements StoreAccess {
         @Override
@@ -140,29 +230,6 @@ final class LocksTest {
         @Override
         public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
             return answers.thenApply(done -> store.query(query, mode).join());
-        }
-    }
-
-    /** Access to a store that runs an action before the second command. If the action fails, the command fails, too. */
-    private static final class BeforeSecondCommand implements StoreAccess {
-        private final StoreAccess store;
-        private final Supplier<CompletableFuture<?>> event;
-        private int count;
-
-        BeforeSecondCommand(final StoreAccess store, final Supplier<CompletableFuture<?>> event) {
-            this.store = store;
-            this.event = event;
-        }
-
-        @Override
-        public CompletableFuture<byte[]> command(final byte[] command) {
-            count++;
-            return count == 2 ? event.get().thenCompose(done -> store.command(command)) : store.command(command);
-        }
-
-        @Override
-        public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
-            return store.query(query, mode);
         }
     }
 
