@@ -33,6 +33,9 @@ public final class EtcdGateway implements KvGateway {
     /** Maximum time between two checks for changes. It can be long, because the store wakes the hub at each new revision. */
     private static final long MAX_WATCH_PAUSE_MS = 1000;
 
+    /** A watch that is fewer than this many bytes of changes behind survives a compaction. */
+    private static final long WATCH_LAG_BYTES = 8 << 20;
+
     /** Creates the gateway; it does nothing until it is started. */
     public EtcdGateway() {}
 
@@ -74,11 +77,12 @@ public final class EtcdGateway implements KvGateway {
         private final Future<?> ticks;
 
         Running(final RaftNode node, final KvStateMachine stateMachine, final EtcdSettings settings) {
-            store = new NodeStoreAccess(node);
+            store = DirectMemoryCheck.openStore(node, stateMachine);
             final Headers headers = new Headers(node, stateMachine::revision);
             final ClusterService cluster = new ClusterService(node, store, headers, settings, changes);
             hub = new KvWatchHub(
                     query -> store.asGateway().query(query, ReadMode.LOCAL).join(), MAX_WATCH_PAUSE_MS);
+            stateMachine.allowWatchLag(WATCH_LAG_BYTES);
             stateMachine.listen(revision -> hub.wake());
             final WatchService watches = new WatchService(node, store, stateMachine, hub, headers, settings);
             final List<ApiMethod<?, ?>> methods = new ArrayList<>();

@@ -13,12 +13,15 @@ import io.balsa.etcd.KvMessages.TxnRequest;
 import io.balsa.etcd.KvMessages.TxnResponse;
 import io.balsa.kv.KvHistory;
 import io.balsa.kv.KvLeaseLayout;
-import io.balsa.kv.KvOperation;
+import io.balsa.kv.KvPagedRead;
+import io.balsa.kv.KvPagedTxn;
+import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvResponses;
 import io.balsa.kv.KvState;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvTxnResult;
+import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -69,9 +72,7 @@ final class KvService {
     /** @param attempts maximum number of attempts; an attempt fails if its revision is compacted before all parts are read */
     CompletableFuture<RangeResponse> range(final StoreAccess access, final RangeRequest request, final int attempts) {
         return readRange(access, request)
-                .exceptionallyCompose(failure -> request.revision() <= 0
-                                && attempts > 1
-                                && EtcdError.COMPACTED.status().equals(EtcdError.statusOf(failure))
+                .exceptionallyCompose(failure -> request.revision() <= 0 && attempts > 1 && isCompacted(failure)
                         ? range(access, request, attempts - 1)
                         : CompletableFuture.failedFuture(failure));
     }
@@ -79,33 +80,30 @@ final class KvService {
     private CompletableFuture<RangeResponse> readRange(final StoreAccess access, final RangeRequest request) {
         TxnChecks.checkKey(request.key());
         final ReadMode mode = request.serializable() ? ReadMode.LOCAL : ReadMode.LINEARIZABLE;
-        final byte[] query = Translation.read(request).toQuery();
+        final KvRead read = Translation.read(request);
+        final byte[] query = read.toQuery();
         final CompletableFuture<byte[]> responses = request.serializable()
                 ? headers.told().applied().thenCompose(done -> access.query(query, mode))
                 : access.query(query, mode);
         return responses.thenCompose(response -> {
-            final KvRecords records = KvRecords.decode(response);
-            return new Results(access, mode).range(request, records, headers.at(records.revision()));
+            final KvRecords first = KvRecords.decode(response);
+            final long revision = request.revision() > 0 ? request.revision() : first.revision();
+            return access.readAll(new KvPagedRead(read, first, revision), mode)
+                    .thenApply(all -> Results.range(request, all, headers.at(first.revision())));
         });
     }
 
     private CompletableFuture<PutResponse> put(final StoreAccess access, final PutRequest request) {
         TxnChecks.check(request);
-        return execute(access, Translation.put(request))
+        return write(access, KvTxn.create().then(Translation.put(request)))
                 .exceptionallyCompose(failure -> explain(access, request, failure))
-                .thenCompose(result -> {
-                    final KvRecords records = result.records(0);
-                    return new Results(access, ReadMode.LINEARIZABLE)
-                            .put(request, records, headers.at(records.revision()));
-                });
+                .thenApply(result -> Results.put(result.records(0), headers.at(result.revision())));
     }
 
     private CompletableFuture<DeleteRangeResponse> delete(final StoreAccess access, final DeleteRangeRequest request) {
         TxnChecks.checkKey(request.key());
-        return execute(access, Translation.delete(request)).thenCompose(result -> {
-            final KvRecords records = result.records(0);
-            return new Results(access, ReadMode.LINEARIZABLE).delete(request, records, headers.at(records.revision()));
-        });
+        return write(access, KvTxn.create().then(Translation.delete(request)))
+                .thenApply(result -> Results.delete(result.records(0), headers.at(result.revision())));
     }
 
     private CompletableFuture<TxnResponse> transaction(final ApiCall<?> call, final TxnRequest request) {
@@ -116,14 +114,9 @@ final class KvService {
         if (onlyReads) {
             call.markReadOnly();
         }
-        final CompletableFuture<byte[]> responses = onlyReads
-                ? access.query(transaction.toQuery(), ReadMode.LINEARIZABLE)
-                : access.command(transaction.toCommand());
-        return responses.thenCompose(response -> {
-            final KvTxnResult result = KvTxnResult.decode(response);
-            return new Results(access, ReadMode.LINEARIZABLE)
-                    .transaction(request, result, headers.at(result.revision()));
-        });
+        final CompletableFuture<KvTxnResult> results =
+                onlyReads ? read(access, transaction, MOST_ATTEMPTS) : write(access, transaction);
+        return results.thenApply(result -> Results.transaction(request, result, headers.at(result.revision())));
     }
 
     /** Answers after a linearizable query. Then this node has applied the compaction, even if it is a follower. */
@@ -150,7 +143,42 @@ final class KvService {
                         });
     }
 
-    private static CompletableFuture<KvTxnResult> execute(final StoreAccess access, final KvOperation operation) {
-        return access.command(KvTxn.create().then(operation).toCommand()).thenApply(KvTxnResult::decode);
+    /** Executes a transaction that only reads. It starts again if its revision is compacted before all parts are read. */
+    static CompletableFuture<KvTxnResult> read(final StoreAccess access, final KvTxn transaction, final int attempts) {
+        return access.query(transaction.toQuery(), ReadMode.LINEARIZABLE)
+                .thenCompose(response -> complete(access, transaction, KvTxnResult.decode(response))
+                        .exceptionallyCompose(failure -> attempts > 1 && isCompacted(failure)
+                                ? read(access, transaction, attempts - 1)
+                                : CompletableFuture.failedFuture(failure)));
+    }
+
+    /**
+     * Executes a transaction that may write. If its records cannot be read afterwards, the error must not look like a rejection, or the
+     * client would repeat the write.
+     */
+    static CompletableFuture<KvTxnResult> write(final StoreAccess access, final KvTxn transaction) {
+        return access.command(transaction.toCommand())
+                .thenCompose(response -> complete(access, transaction, KvTxnResult.decode(response))
+                        .exceptionally(failure -> {
+                            throw Status.UNKNOWN
+                                    .withDescription("balsa: the request was executed, but its records cannot be read: "
+                                            + EtcdError.statusOf(failure).getDescription())
+                                    .asRuntimeException();
+                        }));
+    }
+
+    /** Reads the records that did not fit into the response of the store. */
+    private static CompletableFuture<KvTxnResult> complete(
+            final StoreAccess access, final KvTxn transaction, final KvTxnResult first) {
+        final KvPagedTxn paged = new KvPagedTxn(transaction, first);
+        CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+        for (final KvPagedRead read : paged.reads()) {
+            last = last.thenCompose(done -> access.readAll(read, ReadMode.LINEARIZABLE));
+        }
+        return last.thenApply(done -> paged.result());
+    }
+
+    private static boolean isCompacted(final Throwable failure) {
+        return EtcdError.COMPACTED.status().equals(EtcdError.statusOf(failure));
     }
 }

@@ -1,10 +1,7 @@
 package io.balsa.etcd;
 
-import io.balsa.client.ReadMode;
-import io.balsa.etcd.KvMessages.DeleteRangeRequest;
 import io.balsa.etcd.KvMessages.DeleteRangeResponse;
 import io.balsa.etcd.KvMessages.KeyValue;
-import io.balsa.etcd.KvMessages.PutRequest;
 import io.balsa.etcd.KvMessages.PutResponse;
 import io.balsa.etcd.KvMessages.RangeRequest;
 import io.balsa.etcd.KvMessages.RangeResponse;
@@ -13,9 +10,6 @@ import io.balsa.etcd.KvMessages.ResponseHeader;
 import io.balsa.etcd.KvMessages.ResponseOp;
 import io.balsa.etcd.KvMessages.TxnRequest;
 import io.balsa.etcd.KvMessages.TxnResponse;
-import io.balsa.kv.KvPagedRead;
-import io.balsa.kv.KvRange;
-import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecord;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvResult;
@@ -24,31 +18,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
- * Translates results of the store to answers of etcd's API.
+ * Translates complete results of the store to answers of etcd's API.
  *
- * <p>Threading: any thread.
+ * <p>Threading: stateless.
  */
 final class Results {
-    private final StoreAccess store;
-    private final ReadMode mode;
+    private Results() {}
 
-    /** @param mode read mode for the records that did not fit into the response of the store */
-    Results(final StoreAccess store, final ReadMode mode) {
-        this.store = store;
-        this.mode = mode;
-    }
-
-    CompletableFuture<RangeResponse> range(
-            final RangeRequest request, final KvRecords result, final ResponseHeader header) {
-        final boolean isSortedNow = Translation.isSortedAfterLimit(request);
-        final long revision = request.revision() > 0 ? request.revision() : result.revision();
-        return store.readAll(new KvPagedRead(Translation.read(request), result, revision), mode)
-                .thenApply(found -> isSortedNow
-                        ? sorted(request, found.records(), result.count(), header)
-                        : new RangeResponse(header, keyValues(found.records()), found.hasMore(), result.count()));
+    static RangeResponse range(final RangeRequest request, final KvRecords result, final ResponseHeader header) {
+        return Translation.isSortedAfterLimit(request)
+                ? sorted(request, result.records(), result.count(), header)
+                : new RangeResponse(header, keyValues(result.records()), result.hasMore(), result.count());
     }
 
     /** Sorts the records that remain after the limit was applied, see {@link Translation#isSortedAfterLimit}. */
@@ -80,55 +62,37 @@ final class Results {
                 .toList();
     }
 
-    CompletableFuture<PutResponse> put(final PutRequest request, final KvRecords result, final ResponseHeader header) {
-        return previous(result, KvRange.key(request.key()))
-                .thenApply(found -> new PutResponse(header, found.isEmpty() ? null : found.get(0)));
+    static PutResponse put(final KvRecords result, final ResponseHeader header) {
+        final List<KvRecord> previous = result.records();
+        return new PutResponse(header, previous.isEmpty() ? null : Translation.keyValue(previous.get(0)));
     }
 
-    CompletableFuture<DeleteRangeResponse> delete(
-            final DeleteRangeRequest request, final KvRecords result, final ResponseHeader header) {
-        return previous(result, Translation.range(request.key(), request.rangeEnd()))
-                .thenApply(found -> new DeleteRangeResponse(header, result.count(), found));
+    static DeleteRangeResponse delete(final KvRecords result, final ResponseHeader header) {
+        return new DeleteRangeResponse(header, result.count(), keyValues(result.records()));
     }
 
-    /** Returns the records from before a change, which are at the revision before it. */
-    private CompletableFuture<List<KeyValue>> previous(final KvRecords result, final KvRange range) {
-        return store.readAll(new KvPagedRead(KvRead.of(range), result, result.revision() - 1), mode)
-                .thenApply(found -> keyValues(found.records()));
-    }
-
-    CompletableFuture<TxnResponse> transaction(
-            final TxnRequest request, final KvTxnResult result, final ResponseHeader header) {
+    static TxnResponse transaction(final TxnRequest request, final KvTxnResult result, final ResponseHeader header) {
         final List<RequestOp> operations = result.isThen() ? request.success() : request.failure();
         final List<ResponseOp> answers = new ArrayList<>(operations.size());
-        CompletableFuture<?> last = CompletableFuture.completedFuture(null);
         for (int i = 0; i < operations.size(); i++) {
-            final RequestOp operation = operations.get(i);
-            final KvResult found = result.results().get(i);
-            last = last.thenCompose(done -> operation(operation, found)).thenAccept(answers::add);
+            answers.add(operation(operations.get(i), result.results().get(i)));
         }
-        return last.thenApply(done -> new TxnResponse(header, result.isThen(), answers));
+        return new TxnResponse(header, result.isThen(), answers);
     }
 
-    private CompletableFuture<ResponseOp> operation(final RequestOp operation, final KvResult result) {
-        final ResponseHeader header = Headers.nested(result.revision());
+    private static ResponseOp operation(final RequestOp operation, final KvResult result) {
         if (result instanceof KvTxnResult nested && operation.requestTxn() != null) {
             // etcd leaves this header empty.
-            return transaction(operation.requestTxn(), nested, Headers.nested(0))
-                    .thenApply(answer -> new ResponseOp(null, null, null, answer));
+            return new ResponseOp(null, null, null, transaction(operation.requestTxn(), nested, Headers.nested(0)));
         }
+        final ResponseHeader header = Headers.nested(result.revision());
         final KvRecords found = (KvRecords) result;
         if (operation.requestRange() != null) {
-            return range(operation.requestRange(), found, header)
-                    .thenApply(answer -> new ResponseOp(answer, null, null, null));
+            return new ResponseOp(range(operation.requestRange(), found, header), null, null, null);
         } else if (operation.requestPut() != null) {
-            return put(operation.requestPut(), found, header)
-                    .thenApply(answer -> new ResponseOp(null, answer, null, null));
-        } else if (operation.requestDeleteRange() != null) {
-            return delete(operation.requestDeleteRange(), found, header)
-                    .thenApply(answer -> new ResponseOp(null, null, answer, null));
+            return new ResponseOp(null, put(found, header), null, null);
         }
-        throw new IllegalStateException("an operation without request was executed");
+        return new ResponseOp(null, null, delete(found, header), null);
     }
 
     private static List<KeyValue> keyValues(final List<KvRecord> found) {

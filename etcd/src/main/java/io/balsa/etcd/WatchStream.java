@@ -137,7 +137,10 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         final Watch watch = new Watch(this, id, request, maxResponseBytes);
         watch.onKnown(first - 1);
         watches.put(id, watch);
-        watch.start(hub.watch(range(request), first, request.prevKv(), watch));
+        watch.start(
+                first > newest
+                        ? hub.watchUncompacted(range(request), first, request.prevKv(), watch)
+                        : hub.watch(range(request), first, request.prevKv(), watch));
     }
 
     private String check(final WatchCreateRequest request) {

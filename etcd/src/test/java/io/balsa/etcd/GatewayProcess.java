@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** A node of the key-value store with the gateway, as a process of its own with a small heap. */
 final class GatewayProcess implements AutoCloseable {
@@ -18,6 +19,12 @@ final class GatewayProcess implements AutoCloseable {
 
     /** Starts the process. Connections have to wait until it listens. */
     GatewayProcess(final Path folder, final int nodeId, final String members, final int port) throws IOException {
+        this(folder, nodeId, members, port, "1g");
+    }
+
+    /** @param directMemory value of {@code -XX:MaxDirectMemorySize} */
+    GatewayProcess(final Path folder, final int nodeId, final String members, final int port, final String directMemory)
+            throws IOException {
         this.port = port;
         log = folder.resolve("node-" + nodeId + ".log");
         final Path settings = Files.write(
@@ -34,7 +41,7 @@ final class GatewayProcess implements AutoCloseable {
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
                         "-Xmx128m",
-                        "-XX:MaxDirectMemorySize=1g",
+                        "-XX:MaxDirectMemorySize=" + directMemory,
                         "-XX:+ExitOnOutOfMemoryError",
                         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
                         "-D" + KvServer.PARENT_PROPERTY + "="
@@ -52,6 +59,16 @@ final class GatewayProcess implements AutoCloseable {
     /** Returns the port for clients of etcd. */
     int port() {
         return port;
+    }
+
+    /** Waits until the node serves clients or has ended. Returns what it has printed, and the exit code if it has ended. */
+    String awaitStart() throws IOException, InterruptedException {
+        while (!process.waitFor(10, TimeUnit.MILLISECONDS)) {
+            if (Files.readString(log).contains(" serves: ")) {
+                return Files.readString(log);
+            }
+        }
+        return Files.readString(log) + "exit code " + process.exitValue();
     }
 
     /** Starts the node again after {@link #close}, with its data. */

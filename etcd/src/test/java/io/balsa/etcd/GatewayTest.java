@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.balsa.etcd.ApiClient.Call;
+import io.balsa.kv.KvHistory;
+import io.balsa.kv.KvPut;
+import io.balsa.kv.KvResponses;
+import io.balsa.kv.KvTxn;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.TxnResponse;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchRequest;
@@ -24,9 +30,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -80,6 +88,75 @@ final class GatewayTest {
             assertThat(all.getKvsList())
                     .extracting(found -> found.getKey().toStringUtf8())
                     .containsExactly("key-0", "key-1", "key-2");
+        }
+    }
+
+    @Test
+    void shouldReturnTheStateBetweenTwoWritesWhenItIsLargerThanAResponse() {
+        final ByteString value = ByteString.copyFrom(new byte[1_000_000]);
+        try (GatewayNode node = GatewayNode.start(folder);
+                ApiClient client = new ApiClient(node.port())) {
+            for (int i = 0; i < 3; i++) {
+                client.kv().put(put("key-" + i, value));
+            }
+            final ByteString first = ByteString.copyFromUtf8("key-0");
+            final DeleteRangeRequest.Builder delete =
+                    DeleteRangeRequest.newBuilder().setPrevKv(true);
+
+            final TxnResponse answer = client.kv()
+                    .txn(TxnRequest.newBuilder()
+                            .addSuccess(RequestOp.newBuilder().setRequestPut(put("new", END)))
+                            .addSuccess(RequestOp.newBuilder()
+                                    .setRequestRange(RangeRequest.newBuilder()
+                                            .setKey(END)
+                                            .setRangeEnd(END)))
+                            .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete.setKey(first)))
+                            .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(delete.setRangeEnd(END)))
+                            .build());
+
+            assertThat(answer.getResponses(1).getResponseRange().getKvsList())
+                    .extracting(found -> found.getKey().toStringUtf8() + " "
+                            + found.getValue().size())
+                    .containsExactly("key-0 1000000", "key-1 1000000", "key-2 1000000", "new 1");
+            assertThat(answer.getResponses(3).getResponseDeleteRange().getPrevKvsList())
+                    .extracting(found -> found.getKey().toStringUtf8() + " "
+                            + found.getValue().size())
+                    .containsExactly("key-1 1000000", "key-2 1000000", "new 1");
+        }
+    }
+
+    /** The changes and the compaction are sent together, so the node often applies them all before the watch reads. */
+    @Test
+    void shouldMissNoEventWhenACompactionFollowsAtOnce() throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder);
+                NodeStoreAccess store = new NodeStoreAccess(node.node());
+                ApiClient client = new ApiClient(node.port())) {
+            store.keepHistory();
+            final WatchRequest request = WatchRequest.newBuilder()
+                    .setCreateRequest(WatchCreateRequest.newBuilder().setKey(END))
+                    .build();
+            final Iterator<WatchResponse> answers = client.answers(WatchGrpc.getWatchMethod(), request, 60_000);
+            assertThat(answers.next().getCreated()).isTrue();
+            final byte[] put = KvTxn.create()
+                    .then(KvPut.of(END.toByteArray(), new byte[3_000]))
+                    .toCommand();
+
+            for (long seen = 1, last = 21; last < 500; last += 20) {
+                final List<CompletableFuture<byte[]>> sent = new ArrayList<>();
+                for (int i = 0; i < 20; i++) {
+                    sent.add(store.command(put));
+                }
+                sent.add(store.command(KvHistory.compact(last)));
+                sent.forEach(response -> KvResponses.revision(response.join()));
+                while (seen < last) {
+                    final WatchResponse answer = answers.next();
+                    assertThat(answer.getCompactRevision()).isZero();
+                    for (final Event event : answer.getEventsList()) {
+                        seen++;
+                        assertThat(event.getKv().getModRevision()).isEqualTo(seen);
+                    }
+                }
+            }
         }
     }
 

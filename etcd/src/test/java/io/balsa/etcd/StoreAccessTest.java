@@ -8,9 +8,12 @@ import io.balsa.client.ReadMode;
 import io.balsa.etcd.KvMessages.RangeRequest;
 import io.balsa.etcd.protobuf.JsonReader;
 import io.balsa.etcd.protobuf.MessageType;
+import io.balsa.kv.KvDelete;
 import io.balsa.kv.KvHistory;
 import io.balsa.kv.KvLogin;
 import io.balsa.kv.KvPut;
+import io.balsa.kv.KvRange;
+import io.balsa.kv.KvRead;
 import io.balsa.kv.KvResponseLayout;
 import io.balsa.kv.KvRights;
 import io.balsa.kv.KvState;
@@ -91,6 +94,30 @@ final class StoreAccessTest {
             final KvService service = new KvService(forgetful, new Headers(node.node(), () -> 0), 1);
 
             assertThat(service.range(forgetful, all, 2).get().kvs()).hasSize(2);
+        }
+    }
+
+    @Test
+    void shouldRepeatOnlyAReadingTransactionWhenItsRevisionIsForgottenBetweenTwoParts() throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder);
+                NodeStoreAccess store = new NodeStoreAccess(node.node())) {
+            store.keepHistory();
+            for (final String key : List.of("b", "c")) {
+                store.command(KvTxn.create()
+                                .then(KvPut.of(key.getBytes(UTF_8), new byte[1_000_000]))
+                                .toCommand())
+                        .get();
+            }
+            final KvTxn read = KvTxn.create().then(KvRead.of(KvRange.all()));
+            final KvTxn delete = KvTxn.create().then(KvDelete.of(KvRange.all()).withPrevious());
+
+            assertThat(KvService.read(new ForgetsOnce(store, new AtomicInteger()), read, 2)
+                            .get()
+                            .records(0)
+                            .records())
+                    .hasSize(3);
+            assertThatThrownBy(KvService.write(new ForgetsOnce(store, new AtomicInteger(1)), delete)::get)
+                    .hasMessageContaining("UNKNOWN: balsa: the request was executed");
         }
     }
 

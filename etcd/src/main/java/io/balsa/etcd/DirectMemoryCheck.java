@@ -1,0 +1,70 @@
+package io.balsa.etcd;
+
+import io.balsa.kv.KvStateMachine;
+import io.balsa.node.NodeSetting;
+import io.balsa.node.RaftNode;
+import io.balsa.statemachine.StateMemory;
+import java.nio.ByteBuffer;
+import org.agrona.BufferUtil;
+
+/**
+ * Checks at the start that the node has direct memory left for clients. The buffers of connections are allocated later. Without this check,
+ * the port would be open, but no request would get an answer.
+ *
+ * <p>The memory of the store counts as free. A node with a full store must start, so that clients can delete keys.
+ *
+ * <p>Threading: stateless.
+ */
+final class DirectMemoryCheck {
+    /** Memory for the buffers of Netty, for a snapshot, and for the first keys. */
+    private static final int FIXED_BYTES = 16 << 20;
+    /** Number of buffers for a longest command: two for each connection between the gateways and the leader, in a cluster of five. */
+    private static final int COMMAND_BUFFERS = 10;
+
+    private static final int MIB = 1 << 20;
+
+    private DirectMemoryCheck() {}
+
+    /**
+     * Opens the access to the store, and checks that enough memory is left afterwards.
+     *
+     * @throws IllegalArgumentException if there is too little; the message says what to set
+     */
+    static NodeStoreAccess openStore(final RaftNode node, final KvStateMachine store) {
+        final long neededBytes =
+                FIXED_BYTES + (long) COMMAND_BUFFERS * node.config().getInt(NodeSetting.MAX_COMMAND_BYTES);
+        final NodeStoreAccess access;
+        try {
+            access = new NodeStoreAccess(node);
+        } catch (final OutOfMemoryError e) {
+            // Java throws this error for threads, too.
+            throw StateMemory.freeBytes() < neededBytes
+                    ? tooLittle(neededBytes, e)
+                    : new IllegalStateException(e.getMessage(), e);
+        }
+        try {
+            // The node may be loading a snapshot. The size of the store then only grows, so it is read last.
+            final long freeBytes = StateMemory.freeBytes();
+            final long missingBytes = neededBytes - store.reservedBytes();
+            if (missingBytes > Math.max(0, freeBytes)) {
+                // Unused buffers count as used until they are collected. An allocation makes the JVM collect them.
+                BufferUtil.free(ByteBuffer.allocateDirect((int) Math.min(Integer.MAX_VALUE, missingBytes)));
+            }
+            return access;
+        } catch (final OutOfMemoryError e) {
+            access.close();
+            throw tooLittle(neededBytes, e);
+        }
+    }
+
+    private static RuntimeException tooLittle(final long neededBytes, final OutOfMemoryError cause) {
+        final long limitBytes = StateMemory.limitBytes();
+        // The other half is for the access to the store, and for data.
+        final long advisedMiB = 2 * (limitBytes + neededBytes) / MIB;
+        return new IllegalArgumentException(
+                "too little direct memory for clients of etcd: limitBytes=" + limitBytes + ", neededFreeBytes="
+                        + neededBytes + "; start Java with -XX:MaxDirectMemorySize=" + advisedMiB
+                        + "m or more, or lower etcd.max.request.bytes",
+                cause);
+    }
+}
