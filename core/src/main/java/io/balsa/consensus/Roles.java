@@ -228,6 +228,7 @@ final class Roles {
         lostEntries.onTermEnd();
         state.raiseTerm(newTerm);
         replies.onTermRaised();
+        reads.refuseAll();
     }
 
     void campaign(final boolean preVote, final boolean byTransfer) {
@@ -479,10 +480,7 @@ final class Roles {
         return true;
     }
 
-    /**
-     * Changes the role, and rejects the waiting reads. A follower keeps its reads if the leader id stays the same. This includes a higher
-     * term without a known leader, because {@code raiseTerm} has already set the id to 0.
-     */
+    /** Changes the role, and rejects the waiting reads. A follower keeps its reads if its leader stays the same. */
     private void enter(final Role role, final int leaderId) {
         if (state.role() != role || state.leaderId() != leaderId || role != Role.FOLLOWER) {
             reads.refuseAll();

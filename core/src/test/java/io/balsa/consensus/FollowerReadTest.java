@@ -118,6 +118,17 @@ class FollowerReadTest {
         assertThat(node.settle()).contains("read-refused 1");
     }
 
+    @Test
+    void shouldRejectAReadWhenALaterTermHasNoLeaderYet() {
+        final ScriptedRaft node = ScriptedRaft.follower(1, 1);
+        node.raft().requestRead();
+        node.drain();
+
+        node.raft().onVoteReply(3, 2, false, false);
+
+        assertThat(node.settle()).contains("read-refused 1");
+    }
+
     /** The old leader's index may be older than the read. */
     @Test
     void shouldIgnoreAnAnswerOfAnEarlierTerm() {
