@@ -13,7 +13,7 @@ public final class EventLog {
 
     private EventLog() {}
 
-    /** Logs an event. Converts its values to text first, because the logger would write numbers in the language of the user. */
+    /** Logs an event. Converts its values to text first, because the logger would format numbers for the user's locale. */
     public static void log(final System.Logger.Level level, final String format, final @Nullable Object... values) {
         LOG.log(level, format, Stream.of(values).map(String::valueOf).toArray());
     }

@@ -16,10 +16,10 @@ import jdk.jfr.Timespan;
  * <p>Threading: stateless.
  */
 public final class FlightEvents {
-    /** A pause of this length is a stall. It is long enough to delay heartbeats. */
+    /** A pause of at least this length counts as a stall. It is long enough to delay heartbeats. */
     public static final long STALL_NS = 100_000_000L;
 
-    /** A Java runtime that was built for one application may not contain the recorder. */
+    /** A custom Java runtime, such as one built with jlink, may not contain the recorder. */
     private static final boolean IS_AVAILABLE =
             ModuleLayer.boot().findModule("jdk.jfr").isPresent();
 

@@ -6,10 +6,10 @@ import java.io.IOException;
 import org.agrona.concurrent.Agent;
 
 /**
- * If the log or a new snapshot has no room, this class deletes all snapshots except the newest. The log entries between them are then not
- * needed either.
+ * Deletes all snapshots except the newest, if the disk has no room for the log or for a new snapshot. The log entries before the newest
+ * snapshot are then not needed either.
  *
- * <p>Threading: the consensus duty cycle calls {@link #giveUp}, and the snapshot thread {@link #doWork}, which may block on disk I/O.
+ * <p>Threading: the consensus duty cycle calls {@link #giveUp}, and the snapshot thread calls {@link #doWork}, which may block on disk I/O.
  */
 final class OldSnapshots implements Agent {
     private final int nodeId;
@@ -31,7 +31,10 @@ final class OldSnapshots implements Agent {
         wakeSnapshots.run();
     }
 
-    /** Returns whether a requested deletion is still running. Before it deletes anything, it reads the whole newest snapshot. */
+    /**
+     * Returns whether a requested deletion is still running. That can take long, because the whole newest snapshot is read and checked
+     * first.
+     */
     boolean isBusy() {
         return isAsked || isWorking;
     }
@@ -55,7 +58,7 @@ final class OldSnapshots implements Agent {
                 SnapshotEvents.damaged(nodeId, e);
             }
         } catch (final IOException e) {
-            // The next snapshot deletes the remaining files.
+            // The remaining files are deleted after the next snapshot.
             return 1;
         } finally {
             isWorking = false;

@@ -6,7 +6,8 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Limits the speed at which snapshots are written. They share the disk and its caches with the log, and clients wait for syncs of the log.
+ * Limits the speed at which snapshots are written. Snapshots share the disk and its caches with the log. Without the limit, they would
+ * delay the syncs of the log, for which clients wait.
  *
  * <p>Threading: the snapshot thread.
  */

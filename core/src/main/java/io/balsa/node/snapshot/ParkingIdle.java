@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Parks a thread until another thread wakes it. This is for threads that rarely have work and should not use a core while they wait.
  *
  * <p>Threading: one thread waits, and any thread may call {@link #wake} after it has published work. After each wake, the waiting thread
- * checks for work at least once more. The order of the steps ensures this. The waiting thread announces its wait and then reads the signal.
- * The other thread sets the signal and then reads the announcement.
+ * checks for work at least once more. The order of the steps ensures this. The waiting thread sets {@code parked} and then reads
+ * {@code signalled}. The other thread sets {@code signalled} and then reads {@code parked}.
  */
 final class ParkingIdle implements IdleStrategy {
     private static final long LONG_NS = 100_000_000L;

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes messages about snapshots between the core, the other nodes and the snapshot thread.
  *
- * <p>Offers and results go to the core. Requests for parts and the parts themselves go to {@link SnapshotTransfer} on the snapshot thread.
+ * <p>Offers of snapshots and the results of transfers go to the core. The parts of a file, and the requests for them, go to
+ * {@link SnapshotTransfer} on the snapshot thread.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -66,8 +67,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
      *
      * @param whenReceived installs a received snapshot
      * @param whenDamaged requests a new snapshot that replaces the damaged newest one
-     * @param whenAwaited receives the id of the leader from which this node starts to receive a snapshot
-     * @param whetherOtherLog returns whether a member has a different log than this leader
+     * @param whenAwaited called with the leader's id when this node starts to receive a snapshot
+     * @param whetherOtherLog returns whether a member has a different log than the leader that offered the snapshot
      */
     void connect(
             final SnapshotPublisher publisher,
@@ -83,8 +84,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Returns whether there are messages of the snapshot thread that can be handled now. Messages that wait for the socket of a peer or for
-     * the loader are tried again when one of them wakes the duty cycle.
+     * Returns whether there are messages of the snapshot thread that can be handled now. A message may have to wait for a peer's socket or
+     * for the snapshot loader. It is tried again when the socket or the loader wakes the duty cycle.
      */
     boolean isPending() {
         return !isHeldUp && !fromTransfer.isEmpty();
@@ -97,8 +98,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Offers the newest snapshot if its index is high enough. The member may already have received a part of an older snapshot that still
-     * exists, and can then continue with that one.
+     * Offers the newest snapshot if its index is high enough. The member may already have a part of an older snapshot. If that snapshot
+     * still exists, the member can receive the rest of it instead.
      *
      * @return minimum index that the member will have after the snapshot, or 0
      */
@@ -112,8 +113,9 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Returns whether the log has the last entry of a snapshot. A transfer can outlast the time as a follower, and can then bring a snapshot
-     * of a later leader. A member that got it would acknowledge entries that this node lacks, which stops this node.
+     * Returns whether the log has the last entry of a snapshot. This node may have become leader while it was still receiving a snapshot.
+     * That snapshot can come from a leader of a later term. If this node sent it to a member, the member would acknowledge entries that
+     * this node lacks. That would stop this node.
      */
     private boolean isOfThisLog(final SnapshotHead head) {
         return head.index() <= raft.commitIndex()
@@ -121,8 +123,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Returns whether a member cannot read the newest snapshot, because its release does not support command versions. It would refuse each
-     * offer, and ask for the next one at once.
+     * Returns whether a member cannot read the newest snapshot, because its release does not support command versions. Such a member would
+     * reject each offer, and ask for the next one at once.
      */
     boolean isTooOld(final int peerId) {
         final SnapshotFile newest = store.latest();
@@ -177,7 +179,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        // This node may have a part of such a snapshot from an earlier transfer, and request the rest.
+        // Ignore parts from a member with a different log. This node may request them to continue an earlier transfer.
         if (!hasOtherLog.test(from)) {
             toTransfer.offerPart(from, id, number, buffer, offset, length);
             wakeTransfer.run();
@@ -193,7 +195,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
 
     @Override
     public void onSnapshotGone(final int from, final SnapshotId id) {
-        // The member names its newest snapshot, which this node would receive instead.
+        // The member names its newest snapshot as a replacement. Ignore it if the member has a different log.
         toTransfer(SnapshotRing.Kind.GONE, from, hasOtherLog.test(from) ? NO_SNAPSHOT : id, 0, 0);
     }
 
@@ -252,8 +254,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Informs the snapshot thread that a member is not connected, because it would wait for an answer. Returns false if the member is
-     * connected and only its queue is full.
+     * Informs the snapshot thread that a member is not connected. Otherwise, that thread would wait for the member's answer. Returns false
+     * if the member is connected and only its queue is full.
      */
     private boolean isToldAway(final int peerId) {
         if (publisher().isConnected(peerId)) {
@@ -264,8 +266,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Installs the newest snapshot of this node, even if it was rejected earlier. A rejection is reported to the leader, because the leader
-     * keeps its log for this node until the transfer has ended.
+     * Installs the newest snapshot of this node, even if an earlier attempt to install it failed. A failure is reported to the leader,
+     * because the leader keeps its log for this node until the transfer has ended.
      */
     private boolean onTransferEnded(final boolean isReceived) {
         final SnapshotFile newest = store.latest();
@@ -273,7 +275,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         if (installation == Installation.LATER && isReceived) {
             return false;
         }
-        // The installed snapshot may be older than the offered one. The transfer of the offered one has also ended.
+        // The installed snapshot may be older than the offered one. The core must stop waiting in that case, too.
         raft.abandonSnapshot();
         offers.onTransferEnded(isReceived && installation == Installation.DONE);
         return true;

@@ -24,20 +24,21 @@ import io.balsa.statemachine.StateMemory;
  * <p>A snapshot is taken after a number of applied entries. Each member does this at different indexes. So members that share a machine or
  * a disk do not all write at the same time, and a quorum never writes at the same time.
  *
- * <p>With large entries, a snapshot is taken earlier: when the log is longer than a limit or than the last snapshot (dissertation, 5.1.2).
- * At a start, a node reads both. So the log must stay short enough for a fast start, but the node should not write snapshots all the time. If
- * the disk has little free space, a snapshot is taken even earlier ({@link SnapshotSpace}).
+ * <p>With large entries, a snapshot is taken earlier: when the log is longer than both a configured limit and the last snapshot
+ * (dissertation, 5.1.2). A starting node reads the snapshot and the log. So the log must stay short enough for a fast start, but the node
+ * should not write snapshots all the time. If the disk has little free space, a snapshot is taken even earlier ({@link SnapshotSpace}).
  *
- * <p>The node keeps all log entries after the oldest snapshot, so that each snapshot can be used. It also keeps some entries before it, so
- * that a follower that was disconnected for a short time needs no snapshot. While a follower receives a snapshot, all later entries are
- * kept for it.
+ * <p>The node keeps all log entries after the oldest snapshot, so that each snapshot can be used. It also keeps some entries before the
+ * oldest snapshot. So a follower that was disconnected for a short time needs no snapshot. While a follower receives a snapshot, all later
+ * entries are kept for it.
  *
  * <p>If the log has filled the disk, the node keeps no entries for followers, and takes a snapshot at once. If the log then still has no
- * room, the node keeps only the newest snapshot and the entries after it. No step waits for new entries, because there are none.
+ * room, the node keeps only the newest snapshot and the entries after it. None of these steps waits for new entries, because a full log
+ * accepts none.
  *
- * <p>If the disk has no room for a snapshot, the node deletes the same entries. It also deletes the files that the log would reuse. Then it
- * tries its own snapshot once more. If a received snapshot did not fit, the node takes a snapshot of its own. It can then delete more
- * entries before the leader's next offer.
+ * <p>If the disk has no room for a snapshot, the node deletes entries and older snapshots in the same way. It also deletes the empty files
+ * that the log keeps for reuse. If its own snapshot did not fit, it then tries once more. If a received snapshot did not fit, the node
+ * takes a snapshot of its own. It can then delete more entries before the leader's next offer.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -58,13 +59,14 @@ final class SnapshotKeeper {
     private static final int REPLACE_TICKS = 50;
 
     /**
-     * Number of ticks that the log gets to reuse the files of deleted entries. If it still has no room, the node deletes older snapshots.
+     * Number of ticks that the node waits for the log to reuse the files of deleted entries. If the log then still has no room, the node
+     * deletes older snapshots.
      */
     private static final int REUSE_TICKS = 500;
     /** Number of ticks between two attempts to shorten a log that has filled the disk. Other programs may have freed some space. */
     private static final int SHORTEN_TICKS = 6_000;
 
-    /** Number of ticks that the log gets to delete files, to make room for a snapshot. */
+    /** Number of ticks that the node waits while the log deletes files to make room for a snapshot. */
     private static final int CLEAR_TICKS = 50;
 
     /** Number of applied entries between two checks of the length of the log. */
@@ -101,13 +103,13 @@ final class SnapshotKeeper {
     private long refusedIndex;
 
     private boolean isSupported = true;
-    /** Number of ticks for which there has been no snapshot that the log continues from. */
+    /** Number of ticks for which there has been a gap between the newest snapshot and the start of the log. */
     private int ticksWithout;
     /** Number of ticks since the log has filled the disk. */
     private int fullTicks;
     /** Remaining ticks in which the log deletes files to make room for a snapshot; 0 if it is not doing so. */
     private int clearTicks;
-    /** Whether a snapshot follows when the log has made room. */
+    /** Whether the node must take a snapshot after the log has made room. */
     private boolean isSnapshotOwed;
     /**
      * Whether the next snapshot of this node is a second attempt, after the log has made room. If it fails, too, the node waits for the
@@ -162,8 +164,8 @@ final class SnapshotKeeper {
     }
 
     /**
-     * Requests a snapshot that cannot wait for new entries. One case is that the log does not continue from any snapshot of this node,
-     * because the snapshots were damaged. The request is then repeated, because the disk may work later. The other case is a log that has
+     * Requests a snapshot that cannot wait for new entries. There are two cases. First, snapshots were damaged, so there is a gap between
+     * the newest snapshot and the start of the log. The request is then repeated, because the disk may work later. Second, the log has
      * filled the disk.
      */
     void tick() {
@@ -198,7 +200,8 @@ final class SnapshotKeeper {
     }
 
     private void clearLog() {
-        // A full log first gets its next segment. Another program might take the space of a deleted file.
+        // A full log still reuses an old file as its next segment. If that file were deleted, another program might
+        // take its space.
         log.reuseFiles(isFull());
         compact();
         if (older.isBusy() || --clearTicks > 0) {
@@ -227,8 +230,8 @@ final class SnapshotKeeper {
             older.giveUp();
         }
         if (isNextAttempt || fullTicks == 1) {
-            // Do not take a snapshot for each entry that still fits. The log shrinks only by whole segments, and there
-            // is no next segment.
+            // Request only one snapshot per attempt, although a few more entries may still fit. More snapshots would
+            // free nothing, because the log shrinks only by whole segments.
             want(0);
         }
     }
@@ -238,12 +241,15 @@ final class SnapshotKeeper {
         return !log.whyNoRoom().isEmpty() && !log.canTake(leastRoomBytes);
     }
 
-    /** Requests a snapshot as soon as there are new entries, because a member needs a newer one. */
+    /** Requests a snapshot as soon as there are new entries, for example because a member needs a newer snapshot. */
     void want(final long minIndex) {
         nextIndex = Math.min(nextIndex, Math.max(minIndex, newestIndex() + 1));
     }
 
-    /** Requests a snapshot with at least this index, even if another one is being written now. Has no effect if there already is one. */
+    /**
+     * Requests a snapshot with at least this index, even if another snapshot is being written now. Has no effect if a snapshot with at
+     * least this index exists.
+     */
     void request(final long index) {
         requestedIndex = Math.max(requestedIndex, index);
         failedIndex = isSupported ? 0 : index;
@@ -267,7 +273,7 @@ final class SnapshotKeeper {
                 && appliedIndex >= dueIndex
                 && appliedIndex > newest
                 && !writer.isBusy()
-                // Another thread is replacing the state.
+                // While the loader is busy, another thread is replacing the state.
                 && !loader.isBusy();
     }
 
@@ -298,7 +304,7 @@ final class SnapshotKeeper {
                 // Do not retry now: the cause, such as a full disk, is probably still there. The client will retry.
                 requestedIndex = 0;
             }
-            // The snapshot still exists if only the deletion of an older one has failed.
+            // Compact anyway. The new snapshot exists if only the deletion of an older snapshot has failed.
             compact();
             planAfter(apply.appliedIndex());
             return;
@@ -307,14 +313,15 @@ final class SnapshotKeeper {
             compact();
             endClearing();
             if (everyEntries > 0 && fullTicks >= REUSE_TICKS) {
-                // This snapshot was not complete when the node deleted the older ones.
+                // The node deleted older snapshots while this one was still being written. Now the previous one can be
+                // deleted, too.
                 older.giveUp();
             }
         }
         planNext();
     }
 
-    /** Deletes the log entries that all snapshots contain and that no member is known to need. */
+    /** Deletes the log entries that all snapshots cover, except those that a member is known to need. */
     private void compact() {
         final boolean isFull = isFull();
         final long firstNeeded = firstNeeded(isFull);
@@ -347,8 +354,8 @@ final class SnapshotKeeper {
         final long index = file.head().index();
         final long term = file.head().term();
         if (!raft.wantsSnapshot(index)) {
-            // This is also correct while the same snapshot is being loaded. The leader sends no entries until it knows
-            // that the transfer has ended.
+            // DONE is also the right result while this snapshot is still being loaded. The leader sends no entries
+            // until it knows that the transfer has ended.
             return Installation.DONE;
         }
         if (loader.isBusy()) {
@@ -358,14 +365,15 @@ final class SnapshotKeeper {
                 && index >= raft.status().baseIndex()
                 && raft.status().termAt(index) == term;
         if (!inLog && !log.canReset()) {
-            // An empty log needs the next segment, and without it the node would stop. Deleting old entries and older
-            // snapshots may free the space for it.
+            // The snapshot replaces the log with an empty log, which needs a new segment. Without space for that
+            // segment, the node would stop. Deleting old entries and older snapshots may free the space for it.
             raft.onCompacted(log.compactPrefix(apply.appliedIndex() + 1) - 1);
             older.giveUp();
             return refuse(index, log.whyNoRoom());
         }
         if (index == refusedIndex && StateMemory.freeBytes() < file.head().chunkLength()) {
-            // The JVM would search for free memory again, which would block this thread for half a second.
+            // There is still too little memory to read the file. Another attempt would make the JVM search for free
+            // memory, which blocks this thread for half a second.
             return Installation.REFUSED;
         }
         final SnapshotReader snapshot;
@@ -422,8 +430,8 @@ final class SnapshotKeeper {
         final SnapshotFile newest = store.latest();
         dueBytes = Math.max(mostLogBytes - mostLogBytes / 2 * slot / members, newest == null ? 0 : newest.length());
         final long offset = everyEntries * slot / members;
-        // The next index is at a whole number of intervals after the offset of this member, and at least half an
-        // interval after the last snapshot.
+        // The next index is this member's offset plus a multiple of everyEntries. It is at least half an interval after
+        // the last snapshot.
         final long earliest = index + (everyEntries + 1) / 2;
         nextIndex = offset + (earliest - offset + everyEntries - 1) / everyEntries * everyEntries;
     }

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * Loads a received snapshot into the state machine, in parallel to the duty cycle. Meanwhile, the node still answers its leader. It also
  * stores and acknowledges new entries, which it applies after the snapshot was loaded.
  *
- * <p>Threading: the consensus duty cycle calls {@link #offer} and then does not use the state machine until the snapshot thread has loaded
- * the snapshot, see {@link ApplyAgent#awaitRestore}. All other methods run on the snapshot thread. Errors: any exception is final, because
- * the state is partly replaced.
+ * <p>Threading: the consensus duty cycle calls {@link #offer}. After that, it does not use the state machine until the snapshot is loaded,
+ * see {@link ApplyAgent#awaitRestore}. All other methods run on the snapshot thread. Errors: any exception stops the node, because the
+ * state may be partly replaced.
  */
 final class SnapshotLoader implements Agent {
     private final ApplyAgent apply;

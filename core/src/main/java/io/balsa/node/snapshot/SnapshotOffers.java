@@ -8,8 +8,8 @@ import java.util.List;
  * The offers of snapshots that this node has not answered yet, at most one per leader. Until the answer arrives, a leader sends this node
  * no entries and keeps its log for it.
  *
- * <p>Each answer goes to the node that made the offer, even if this node follows another leader of that term. Two starts of a cluster can
- * have such leaders, and this node may follow the first one again later.
+ * <p>Each answer goes to the node that made the offer, even if this node follows another leader of that term. One term can have two leaders
+ * if a cluster was started again with empty disks. This node may later follow the first leader again.
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only for an offer.
  */
@@ -41,7 +41,7 @@ final class SnapshotOffers {
                 : offer);
     }
 
-    /** Sends the answers that are known, and returns their number. A leader of an older term needs none, because it will step down. */
+    /** Sends the answers that are known, and returns their number. A leader of an older term needs no answer, because it will step down. */
     int answer(final SnapshotPublisher publisher, final long currentTerm) {
         int sentCount = 0;
         for (int i = offers.size() - 1; i >= 0; i--) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends the snapshot files of this node to clients, part by part. So an operator can store a backup on another machine.
  *
- * <p>The last requested file stays open for some time. So it stays complete even if newer snapshots replace it.
+ * <p>The last requested file stays open for some time. So the client can read all of it even if newer snapshots replace it.
  *
  * <p>Threading: {@link #offer} and {@link #answer} run in the consensus duty cycle, and {@link #doWork} on the snapshot thread, which may
  * block on disk I/O. Allocates memory only for requests.
@@ -35,7 +35,7 @@ final class SnapshotReads implements Agent {
 
     private record Request(long connectionId, long correlationId, long index, long offset, byte[] credentials) {}
 
-    /** @param body length of the file and the bytes, or the reason if there are none */
+    /** @param body the length of the file, followed by the bytes of the part; or the reason for a rejection */
     private record Answer(Request request, ResponseStatus status, byte[] body) {}
 
     private final SnapshotStore store;
@@ -92,7 +92,10 @@ final class SnapshotReads implements Agent {
         return !answers.isEmpty();
     }
 
-    /** Sends the parts that were read to the clients that are allowed to read them. Returns the number of answered requests. */
+    /**
+     * Sends the parts that the snapshot thread has read. A client without permission gets a rejection instead. Returns the number of
+     * answered requests.
+     */
     int answer(final AdministratorCheck administrators) {
         int count = 0;
         for (Answer next = answers.peek();

@@ -12,17 +12,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Handles clients that request a snapshot for a backup. The snapshot must include everything that was acknowledged before the request.
  *
- * <p>So each request waits like a linearizable read (dissertation, 6.4). The commit index of this node is not sufficient. It may be too low
- * if this leader was replaced without noticing, or if it is a new leader that has not committed an entry yet. A follower asks its leader.
- * After the read is confirmed and its index is applied, the client gets the applied index, and the node takes a snapshot. The client can
- * then request parts of the file, which {@link SnapshotReads} reads.
+ * <p>So each request waits like a linearizable read (dissertation, 6.4). The commit index of this node is not sufficient. It may be too
+ * low, because this leader may have been replaced without noticing. It may also be too low on a new leader that has not committed an entry
+ * yet. A follower asks its leader. After the read is confirmed and its index is applied, the client gets the applied index, and the node
+ * takes a snapshot. The client can then request parts of the file, which {@link SnapshotReads} reads.
  *
  * <p>A snapshot contains the whole state. So the state machine decides who may get it, see {@link AdministratorCheck}.
  *
  * <p>Threading: the consensus duty cycle.
  */
 public final class SnapshotRequests {
-    /** Maximum number of waiting requests. Only operators send them, so there are few. */
+    /** Size of the queue for waiting requests, in bytes. Only operators send them, so there are few. */
     private static final int CAPACITY_BYTES = 4096;
 
     private static final UnsafeBuffer EMPTY = new UnsafeBuffer(0, 0);

@@ -14,11 +14,11 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /**
- * Passes messages between the consensus thread and the snapshot thread, in one direction. Each message has a kind, a node, a snapshot, and
- * may have a part of a file.
+ * Passes messages between the consensus thread and the snapshot thread, in one direction. Each message has a kind, a node id and a snapshot
+ * id. A message may also contain a part of a file.
  *
- * <p>If there is no space, a message is not accepted. A message that cannot be handled yet stays in the ring. No data is lost, because the
- * receiver requests missing parts again.
+ * <p>If the ring is full, it rejects a message. No data is lost, because the receiving node requests missing parts again. A message that
+ * cannot be handled yet stays in the ring.
  *
  * <p>Most nodes rarely transfer snapshots. So the ring allocates the megabytes for parts only when the first message needs them.
  *
@@ -33,17 +33,19 @@ final class SnapshotRing {
     /** The kind of a message. */
     enum Kind {
         /**
-         * Requests to receive a snapshot that the node offers, or another one with at least the index in {@code number}. {@code count} is the
-         * store's discard count.
+         * This node should receive the snapshot that the given node offers. Any other snapshot is also acceptable if its index is at least
+         * {@code number}. {@code count} is the value of {@code SnapshotStore.discardCount} at the time of the offer.
          */
         RECEIVE,
-        /** A node requests {@code count} parts from {@code number} on. */
+        /** A node requests {@code count} parts, starting with part {@code number}. */
         PULL,
         /** A part and its number. */
         PART,
         /** A part from the node is arriving, and is not complete yet. The snapshot field is not used. */
         ARRIVING,
-        /** The node does not have the requested snapshot. The message contains its newest one, with index 0 for none. */
+        /**
+         * The node does not have the requested snapshot. The message contains the id of that node's newest snapshot, with index 0 for none.
+         */
         GONE,
         /** The node that should send parts is not connected, so there will be no answer. The snapshot field is not used. */
         AWAY,
@@ -103,7 +105,10 @@ final class SnapshotRing {
     /** Whether the last attempt to allocate the full length failed. */
     private boolean isMemoryShort;
 
-    /** The ring for new messages. Set by the thread that offers. After this ring is replaced, no messages are added to it. */
+    /**
+     * The ring for new messages. Only the sending thread sets this field. After it has replaced a ring, it adds no more messages to the old
+     * ring.
+     */
     private volatile Ring offered = Ring.of(FIRST_LENGTH);
     /** The ring that the other thread reads. That thread changes to the next ring after it has read all messages. */
     private Ring polled = offered;

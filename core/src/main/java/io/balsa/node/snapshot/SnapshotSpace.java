@@ -15,14 +15,15 @@ import org.jspecify.annotations.Nullable;
  * Leaves space on the disk for the next snapshot. Otherwise, the log would use that space, and could never become shorter again.
  *
  * <ul>
- *   <li>The next snapshot is due before the log has used the space. The node assumes that a snapshot exceeds the previous one by at most
- *       the length of the log between them. Half of the space is for the entries that arrive while the snapshot is written.
- *   <li>If the log grows faster, or if other programs use the space, the log may not create a new file. The only exception is its second
- *       file.
+ *   <li>The next snapshot is due before the log has used the space. The node assumes that the state grows by at most as many bytes as the
+ *       log does. Half of the spare space is kept for the entries that arrive while the snapshot is written.
+ *   <li>If the log grows faster, or if other programs use the space, the log is not allowed to create a new file. But it may always create
+ *       its second file, because a log with one file cannot be compacted.
  * </ul>
  *
- * <p>No space is reserved if the disk has never had room for a second snapshot of the same length since the last one was taken. The space
- * of the log entries before the last snapshot counts as free, because the node deletes them if necessary.
+ * <p>Space is reserved only if the disk has had room for a second snapshot at some time since the last snapshot. The second snapshot is
+ * assumed to have the same length. The space of the log entries before the last snapshot counts as free, because the node deletes them if
+ * necessary.
  *
  * <p>Threading: the snapshot thread reads the free space, because some file systems are slow to report it. Any thread may call the other
  * methods.
@@ -30,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotSpace implements Agent {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     /**
-     * The minimum length of the log between two snapshots is the length of the last snapshot divided by this number. This matters on a
-     * nearly full disk. Otherwise, the node would write snapshots all the time.
+     * The minimum length of the log between two snapshots is the length of the last snapshot divided by this number. Without this minimum,
+     * a node with a nearly full disk would write snapshots all the time.
      */
     private static final int LEAST_PART = 4;
     /**
@@ -47,7 +48,9 @@ final class SnapshotSpace implements Agent {
     private final LongUnaryOperator logBytesUntil;
     private final LongSupplier stateIndex;
     private long lookedNs;
-    /** The last snapshot. The disk may have had space for another one after it. */
+    /**
+     * The newest snapshot at the last check. {@code isPossible} tells whether the disk has had room for a second one since it was taken.
+     */
     private volatile @Nullable SnapshotFile last;
 
     private volatile boolean isPossible;
@@ -76,14 +79,14 @@ final class SnapshotSpace implements Agent {
         look(clock.nanoTime());
     }
 
-    /** Returns the length of the log after the last snapshot at which the next one is due, in bytes. */
+    /** Returns by how many bytes the log may grow after the last snapshot before the next snapshot is due. */
     long logBytes() {
         return logBytes;
     }
 
     /**
-     * Returns how long a new log file may be, in bytes. The result is negative if a snapshot needs more than the free space. There is no limit
-     * before a received snapshot is installed, because the node needs a new log file for that.
+     * Returns how long a new log file may be, in bytes. The result is negative if a snapshot needs more than the free space. There is no
+     * limit while a received snapshot waits to be installed, because the installation needs a new log file.
      */
     long newFileBytes() {
         final boolean isLimited =
@@ -91,14 +94,14 @@ final class SnapshotSpace implements Agent {
         return isLimited ? beyondNextBytes() : Long.MAX_VALUE;
     }
 
-    /** Returns how much of the free space the next snapshot does not need, in bytes. */
+    /** Returns the free space that would remain after the next snapshot, in bytes. */
     private long beyondNextBytes() {
         final SnapshotFile newest = store.latest();
         final long growthBytes = Math.max(segmentBytes, newest == null ? 0 : newest.length() / GROWTH_PART);
         return beyondLastBytes() - growthBytes;
     }
 
-    /** Returns how much of the free space another snapshot like the last one does not need, in bytes. */
+    /** Returns the free space that would remain after another snapshot with the length of the last one, in bytes. */
     private long beyondLastBytes() {
         return store.spareBytes() + writtenBytes;
     }

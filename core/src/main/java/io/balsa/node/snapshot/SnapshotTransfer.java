@@ -24,19 +24,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Transfers snapshot files between nodes. It sends the parts that other nodes request, and requests the parts that this node needs.
  *
- * <p>A node that needs a snapshot requests a few parts at a time, and more when half of them have arrived. So a slow disk or network slows
- * down the sender, and no queue grows. If no byte of a part arrives in time, the node asks the next member, because any member may have the
- * file. The limit is {@value #ANSWER_TICKS} ticks, or an election timeout if that is longer. In the first round, members that are not
- * connected are skipped immediately.
+ * <p>A node that needs a snapshot requests a few parts at a time. It requests more when half of them have arrived. So a slow disk or
+ * network slows down the sender, and no queue grows. If no byte of a part arrives in time, the node asks the next member, because any
+ * member may have the file. The timeout is {@value #ANSWER_TICKS} ticks of 5 ms, or an election timeout if that is longer. Until it has
+ * tried each member once, the node skips disconnected members without waiting.
  *
  * <p>After too many unanswered requests, the node changes to another snapshot, if a member has one with a sufficient index. The limit is
- * {@value #PATIENCE} requests, or the number of members if that is more. Otherwise it gives up, and the leader makes a new offer. The
- * longest partly received snapshot stays on disk. Later transfers continue it as long as the leader's log has all entries after it.
+ * {@value #PATIENCE} requests, or the number of members if that is more. If no member has such a snapshot, the node gives up, and the
+ * leader makes a new offer. The incomplete snapshot with the most received bytes stays on disk. A later transfer continues with it, if the
+ * leader's log still has all entries after that snapshot.
  *
- * <p>After an error of the disk, such as missing space, the node waits {@value #REST_TICKS} ticks before it informs the leader, which then
+ * <p>After a disk error, such as a full disk, the node waits {@value #REST_TICKS} ticks before it informs the leader. The leader then
  * offers a snapshot again. The node also waits like this if it has the snapshot but could not install it.
  *
- * <p>A witness requests only the first part, the head. It never tells other nodes about its own snapshots.
+ * <p>A witness requests only the first part of a file, which is the head of the snapshot. It never tells other nodes about its own
+ * snapshots.
  *
  * <p>Threading: the snapshot thread, which may block on disk I/O. Messages to other nodes and to the consensus thread go through a
  * {@link SnapshotRing}. Errors: a disk error ends only the current transfer. Damaged files are not sent.
@@ -77,10 +79,10 @@ final class SnapshotTransfer implements Agent {
     private long tickNs;
     private @Nullable SnapshotId wanted;
     private int sourceId;
-    /** Number of ticks since the last message of the current member, or since the end of the last transfer. */
+    /** Number of ticks since the last message from the member that should send the parts, or since the end of the last transfer. */
     private int silentTicks;
 
-    /** Whether the last bytes that arrived were not the end of a part. */
+    /** Whether a part has started to arrive and is not complete yet. */
     private boolean isInPart;
 
     private int restTicks;
@@ -135,7 +137,7 @@ final class SnapshotTransfer implements Agent {
         takeInTime();
         int work = tellEnd() ? 1 : 0;
         work += in.poll(handler, BATCH);
-        // This is checked after the messages, because some may have arrived while this thread was blocked by the disk.
+        // Check the timeout only now, because messages may have arrived while the disk blocked this thread.
         if (wanted != null && silentTicks >= (isInPart ? STALL_FACTOR : 1) * answerTicks) {
             askAnother();
         }
@@ -154,8 +156,8 @@ final class SnapshotTransfer implements Agent {
         }
         tickNs += passed * TICK_NS;
         sender.tick((int) Math.min(passed, ANSWER_TICKS));
-        // Counts only one tick of silence. While this thread was blocked by the disk, it neither received nor sent
-        // messages.
+        // Count only one tick of silence, even if more time has passed. The disk may have blocked this thread, which
+        // then could neither receive nor send messages.
         requests.tick();
         silentTicks++;
     }
@@ -165,7 +167,7 @@ final class SnapshotTransfer implements Agent {
         return wanted != null || owedEnd != null || !sender.isIdle();
     }
 
-    /** Returns whether the disk was too full for a snapshot since the last call. Any thread may call this. */
+    /** Returns whether a received snapshot did not fit on the disk since the last call of this method. Any thread may call this. */
     boolean takeLackOfRoom() {
         return lacksRoom.get() && lacksRoom.getAndSet(false);
     }
@@ -313,8 +315,8 @@ final class SnapshotTransfer implements Agent {
     }
 
     /**
-     * Handles a member that is not connected. In the first round, the next member is asked immediately. Later, the node waits, so that
-     * disconnected members have time to return.
+     * Handles a member that is not connected. Until each member was tried once, the node asks the next member immediately. Later, the node
+     * waits, so that disconnected members have time to return.
      */
     private void onAway(final int from) {
         if (from == sourceId && unanswered < nodeIds.get().length - 1) {
@@ -399,8 +401,8 @@ final class SnapshotTransfer implements Agent {
             begin(other, insteadAt);
         } else if (noMemberSendsIt) {
             SnapshotEvents.givenUp(nodeId, id, "no member sends it");
-            // All members may have answered immediately, and the leader would also make a new offer immediately. So
-            // wait before the report.
+            // Wait before reporting the failure. Otherwise, offers and failures could follow each other without a
+            // pause, because the members and the leader may all answer immediately.
             end(SnapshotRing.Kind.FAILED, id, REST_TICKS);
         } else {
             turnTo(memberAfter(sourceId, 0));
@@ -414,7 +416,10 @@ final class SnapshotTransfer implements Agent {
         requests.restart();
     }
 
-    /** Returns the id of the next member that is not this node. If possible, it is also not the excluded one. */
+    /**
+     * Returns the id of the next member after {@code memberId}. Skips this node. Also skips {@code leftOut}, unless no other member
+     * remains.
+     */
     private int memberAfter(final int memberId, final int leftOut) {
         final int[] memberIds = nodeIds.get();
         int position = 0;

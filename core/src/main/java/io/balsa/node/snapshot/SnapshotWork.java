@@ -37,7 +37,7 @@ public final class SnapshotWork {
      * Creates both halves.
      *
      * @param nodeIds returns the ids of this node and its peers
-     * @param egress takes the answers to clients
+     * @param egress receives the answers to clients
      * @param wakeConsensus wakes the duty cycle; called on the snapshot thread
      */
     public SnapshotWork(
@@ -98,7 +98,7 @@ public final class SnapshotWork {
     }
 
     /**
-     * Offers the newest snapshot to a member. If it is too old, requests a new one.
+     * Offers the newest snapshot to a member. If that snapshot is too old, requests a new one.
      *
      * @return minimum index that the member will have after the snapshot, or 0
      */
@@ -108,7 +108,7 @@ public final class SnapshotWork {
         }
         final long index = exchange.offer(peerId, term, minIndex);
         if (index == 0 && keeper.newestIndex() < Math.max(minIndex, 1)) {
-            // Otherwise, the offer could not be sent now, and a newer snapshot would not change that.
+            // A new snapshot helps only if the newest one is too old, not if the offer failed for another reason.
             want(minIndex);
         }
         return index;
@@ -119,7 +119,7 @@ public final class SnapshotWork {
         keeper.want(minIndex);
     }
 
-    /** Returns the requests of clients for snapshots. */
+    /** Returns the handler for clients that request snapshots. */
     public SnapshotRequests requests() {
         return requests;
     }

@@ -1,5 +1,6 @@
 /**
- * Decides when a node takes a snapshot, and transfers snapshots between nodes and to clients. {@code io.balsa.snapshot} contains the files.
+ * Decides when a node takes a snapshot, and transfers snapshots between nodes and to clients. {@code io.balsa.snapshot} reads and writes
+ * the files.
  *
  * <p>{@link io.balsa.node.snapshot.SnapshotWork} connects the parts. A separate thread writes, sends, receives and loads snapshots:
  *
@@ -18,11 +19,11 @@
  * <p><b>Taking.</b> Each member takes its snapshots at different indexes than the others. The consensus thread only creates a view of the
  * state, which is cheap. The node keeps the log after its oldest snapshot.
  *
- * <p><b>Receiving.</b> The leader offers a snapshot to a follower that needs deleted entries. The follower requests the parts, from any
- * member that has the file. It applies no entries while the state is loaded.
+ * <p><b>Receiving.</b> The leader offers a snapshot to a follower that needs entries which the leader has deleted. The follower requests
+ * the file in parts, from any member that has it. While the follower loads the snapshot, it applies no entries.
  *
- * <p><b>Sending.</b> Besides members, a client can request a snapshot that includes all earlier acknowledged commands
- * ({@link io.balsa.node.snapshot.SnapshotRequests}). This is a backup.
+ * <p><b>Sending.</b> A client can request a snapshot, too. That snapshot includes all earlier acknowledged commands
+ * ({@link io.balsa.node.snapshot.SnapshotRequests}). Backups are made in this way.
  */
 @NullMarked
 package io.balsa.node.snapshot;
