@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Each node decides its own address. It announces the address with a generation number, and the highest generation wins. So all members
  * that have exchanged their announcements know the same addresses, regardless of the order of the messages.
  *
- * <p>A node that joined later may not have a member in its settings, and that member may not announce its address. So members also pass on
- * the addresses in their settings, with the generation {@link Announcement#FROM_SETTINGS}. These never replace the settings of the
- * receiver.
+ * <p>A member that announces no address may be missing from the settings of a node that joined later. So members also pass on the addresses
+ * in their settings, with the generation {@link Announcement#FROM_SETTINGS}. Such an address never replaces an address in the receiver's
+ * own settings.
  *
- * <p>Announcements are not in the log, because the log needs a connected majority. If most nodes have moved, they can connect only after
+ * <p>Announcements are not in the log, because a commit needs a connected majority. If most nodes have moved, they can connect only after
  * they know the new addresses. A wrong address does not endanger the data, because both sides of a connection check each other's ids.
  *
  * <p>Threading: one thread.
@@ -46,14 +46,14 @@ final class AddressBook {
     /**
      * Opens the book of a node.
      *
-     * @param stored announcements from before the start of the node
+     * @param stored announcements that the node stored before its last stop
      * @param isNeeded returns whether the announcement of a node must not be discarded
      */
     AddressBook(final NodeConfig config, final List<Announcement> stored, final IntPredicate isNeeded) {
         this.config = config;
         this.isNeeded = isNeeded;
         stored.forEach(announcement -> announced.put(announcement.nodeId(), announcement));
-        // Without the setting advertise, a node must still withdraw the address that it has announced before.
+        // If the node has announced an address before, it must replace that address even without the setting advertise.
         final Announcement own = own();
         if (own == null ? config.isAdvertised() : !config.self().isWildcard()) {
             mergeFirstHand(new Announcement(config.nodeId(), 1, config.self().address()));
@@ -81,7 +81,7 @@ final class AddressBook {
 
     /**
      * Returns what this node forwards: all announcements, and the configured addresses of the other members that have not announced one.
-     * Returns nothing if no node has announced an address, because all nodes then have all members in their settings.
+     * Returns an empty list if no node has announced an address. In that case, the settings of each node already list all members.
      */
     List<Announcement> toPassOn(final IntPredicate isMember) {
         final List<Announcement> all = new ArrayList<>();
@@ -120,7 +120,7 @@ final class AddressBook {
         return announcement == null || nodeId == config.nodeId() ? config.member(nodeId) : memberOf(announcement);
     }
 
-    /** Adds an announcement that a member has passed on, unless a newer one is known. */
+    /** Adds an announcement that a member has passed on, unless a newer announcement for that node is known. */
     void merge(final Announcement announcement) {
         final Announcement known = announced.get(announcement.nodeId());
         final boolean isListed =
@@ -136,12 +136,15 @@ final class AddressBook {
         }
     }
 
-    /** Records that a node has an id. The id then stays taken if the node is removed before it has announced an address. */
+    /** Records that a node has an id. The id then stays reserved even if the node is removed before it has announced an address. */
     void reserve(final int nodeId) {
         merge(new Announcement(nodeId, Announcement.FROM_SETTINGS, UNKNOWN));
     }
 
-    /** Adds the announcement of a running node about itself. It is valid even with a low generation, because the node may have lost its disk. */
+    /**
+     * Adds an announcement that comes directly from the node that it describes. The announcement is valid even with a low generation,
+     * because that node may have lost its disk.
+     */
     void mergeFirstHand(final Announcement announcement) {
         final Announcement known = announced.get(announcement.nodeId());
         if (known == null || known.address().equals(announcement.address())) {
@@ -153,8 +156,9 @@ final class AddressBook {
     }
 
     /**
-     * Handles a conflict: the members have a different address for this node. If this node announces an address, it does so again with a
-     * higher generation. Otherwise it may be a node that was replaced, so it does not overwrite the address of its successor.
+     * Handles a conflict: the members have a different address for this node. If this node has its own announcement, it repeats the
+     * announcement with a higher generation. Otherwise, another machine may have replaced this node, so this node does not overwrite that
+     * machine's address.
      *
      * @return the other address, null if none has arrived since the last call
      */

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replicates the {@link AddressBook} among the members, and decides which nodes this node stays connected to. These nodes are its peers.
  *
- * <p>Peers are the nodes in the current membership, those in the settings, and guests. A <em>guest</em> is a node that has introduced
- * itself, that another node lists as a member, or that was removed from the membership. For example, it may wait to be added, or it may be
- * a leader that joined while this node was down. A guest stays a peer until it has been disconnected for {@value #GUEST_MS} ms.
+ * <p>Peers are the nodes in the current membership, those in the settings, and guests. A node becomes a <em>guest</em> in three ways: it
+ * introduces itself, another node lists it as a member, or it is removed from the membership. For example, a guest may be waiting to be
+ * added. It may also be a leader that joined while this node was down. A guest stays a peer until it has been disconnected for
+ * {@value #GUEST_MS} ms.
  *
  * <p>Each peer gets all announcements after it has connected, and again whenever the announcements or the membership change.
  *
@@ -41,7 +42,7 @@ final class AddressExchange implements AnnouncementHandler {
 
     private static final class Peer {
         private final int nodeId;
-        /** The {@link AddressBook#changeCount} whose announcements were sent on the current connection. */
+        /** Value of {@link AddressBook#changeCount} when the announcements were last sent on the current connection. */
         private int toldChange = UNTOLD;
 
         private boolean isGuest;
@@ -101,7 +102,10 @@ final class AddressExchange implements AnnouncementHandler {
         return known;
     }
 
-    /** Returns the ids of this node and its peers, sorted. The caller must not change them. A change creates another array. */
+    /**
+     * Returns the ids of this node and its peers, sorted. The caller must not modify the array. When the peers change, this method returns
+     * a new array.
+     */
     int[] nodeIds() {
         return nodeIds;
     }
@@ -118,8 +122,8 @@ final class AddressExchange implements AnnouncementHandler {
     }
 
     /**
-     * Returns whether a node is known not to accept announcements, because its protocol version is too old. The version is known only for
-     * this node and for connected nodes.
+     * Returns whether the protocol version of a node is known to be too old for announcements. The version is known only for this node and
+     * for connected nodes.
      */
     boolean isTooOld(final int nodeId) {
         final int version = nodeId == config.nodeId()
@@ -208,7 +212,7 @@ final class AddressExchange implements AnnouncementHandler {
         }
     }
 
-    /** Returns the addresses by node id, with an empty text for a member without one. */
+    /** Returns the addresses by node id, with an empty text for a member whose address is not known. */
     private static Map<Integer, String> clientAddresses(final List<Member> nodes, final Membership membership) {
         final Map<Integer, String> addresses = new HashMap<>();
         for (int slot = 0; slot < membership.memberCount(); slot++) {
@@ -219,8 +223,8 @@ final class AddressExchange implements AnnouncementHandler {
     }
 
     /**
-     * Returns whether a node is a peer even if it is not a guest. A node that waits to be added does not know the current membership. Any
-     * node in the book may be the leader.
+     * Returns whether a node is a regular peer, as opposed to a guest. While this node waits to be added, it does not know the current
+     * membership. All nodes in the address book are then regular peers, because each of them may be the leader.
      */
     private boolean isRegular(final int nodeId) {
         return membership.contains(nodeId) || config.member(nodeId) != null || !membership.contains(config.nodeId());
@@ -264,8 +268,8 @@ final class AddressExchange implements AnnouncementHandler {
             return isReserved;
         }
         book.merge(announcement);
-        // Such a member does not introduce itself, but it may be the leader, and this node must learn the membership
-        // from the leader.
+        // A member that announces no address does not introduce itself. It becomes a guest anyway, because it may be
+        // the leader, from which this node must learn the membership.
         if (isSilent && nodeId != config.nodeId() && peer(nodeId) == null && book.find(nodeId) != null) {
             admit(nodeId);
             hasNewGuest = true;
@@ -273,7 +277,7 @@ final class AddressExchange implements AnnouncementHandler {
         return true;
     }
 
-    /** The node becomes a peer at once, because its Hello may follow immediately. */
+    /** Makes the sender a peer at once, because its handshake (Hello) may follow immediately. */
     @Override
     public boolean onIntroduction(final Announcement announcement) {
         final int nodeId = announcement.nodeId();

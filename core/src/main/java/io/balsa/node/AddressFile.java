@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The node also works without the file, because nodes repeat their announcements. So a damaged record is skipped, and a failed write is
  * repeated later.
  *
- * <p>If the operator has changed the entry of a node in the setting {@code members}, the entry replaces the record. So the operator can move
- * all nodes at once. The entry gets the next generation, because members that still run would otherwise bring back the former address.
+ * <p>The operator may change the address of a node in the setting {@code members}. That address then replaces the stored record, so the
+ * operator can move all nodes at once. The new address gets the next generation. Otherwise, members that still run would bring back the
+ * former address.
  *
  * <p>Threading: {@link #doWork} runs on the thread for disk work. The consensus duty cycle calls the other methods.
  */
@@ -76,7 +77,7 @@ final class AddressFile implements Agent {
                     valid.add(announcement);
                 }
             }
-            // Otherwise, a replaced record would be valid again if the setting returned to its former value.
+            // Rewrite the file. Otherwise, a replaced record would be valid again if the setting were changed back.
             if (isOutdated || valid.size() < count) {
                 write(List.copyOf(valid));
             }
@@ -100,7 +101,7 @@ final class AddressFile implements Agent {
             return null;
         }
         final Announcement announcement = new Announcement(stored.memberId(), stored.generation(), stored.address());
-        // The node's own record provides the generation for its next address.
+        // The node always keeps its own record, because its next address needs a higher generation.
         if (stored.memberId() == config.nodeId() || stored.settingChecksum() == settingChecksum(stored.memberId())) {
             return announcement;
         }

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /**
- * Handles operator requests to change the members ({@link MembershipRequests}) or the leader. Passes them to the core and completes their
- * futures.
+ * Handles operator requests to change the members ({@link MembershipRequests}) or the leader. Passes the requests to the core and completes
+ * their futures.
  *
  * <p>Threading: any thread may send requests. The consensus duty cycle calls all other methods.
  */
@@ -72,7 +72,7 @@ final class AdminRequests {
     }
 
     /**
-     * Requests that a node that is not running yet is added as a learner, see {@link Newcomers}.
+     * Requests a new learner for a node that is not running yet; see {@link Newcomers}.
      *
      * @param wantedId id for the new node, 0 for any
      * @return completes with the settings of the node
@@ -106,7 +106,7 @@ final class AdminRequests {
         memberships.begin(MembershipChange.of(Operation.ADD_LEARNER, newId), added);
     }
 
-    /** Lets this leader commit the first entry of its term without a second zone. */
+    /** Lets this leader commit the first entry of its term even if voters in only one zone store it; see {@code ZoneRule}. */
     void commitFirstEntryInOneZone() {
         memberships.commitFirstEntryInOneZone();
     }
@@ -120,8 +120,8 @@ final class AdminRequests {
 
     private void ask(final Request request) {
         requests.add(request);
-        // This method adds first and then checks, and close does it in the other order. So a request cannot be missed
-        // by both.
+        // This method adds the request and then checks the flag. close sets the flag and then empties the queue. So at
+        // least one of the two methods sees the request.
         if (closed) {
             refuseRequests();
         }
@@ -169,8 +169,8 @@ final class AdminRequests {
     }
 
     /**
-     * Handles the end of a transfer, which completes all requests for it. A later request for the same node stays open if there was another
-     * transfer in between.
+     * Handles the end of a transfer, and completes the requests for that transfer. A later request for the same node stays open if a
+     * request for another node came in between.
      */
     void onTransferEnded(final int targetId, final boolean succeeded) {
         while (!transfers.isEmpty() && transfers.element().targetId() == targetId) {

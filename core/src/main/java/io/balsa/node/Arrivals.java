@@ -13,14 +13,16 @@ public interface Arrivals {
      */
     int poll();
 
-    /** Announces that the next call is {@link #await}. After this, the caller must check once more for work of other threads. */
+    /**
+     * Announces that the next call is {@link #await}. After this, the caller must check once more whether other threads have work for it.
+     */
     void prepareToWait();
 
     /** Cancels {@link #prepareToWait}. */
     void cancelWait();
 
     /**
-     * Waits for an input, a call of {@link #wakeUp} or the end of the time, and processes the inputs.
+     * Waits for an input, a call of {@link #wakeUp} or the timeout. Then processes the inputs.
      *
      * @param timeoutNs maximum time in nanoseconds, at least 0
      * @return number of processed inputs

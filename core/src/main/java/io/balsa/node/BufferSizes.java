@@ -5,11 +5,11 @@ import java.util.Map;
 import org.agrona.BitUtil;
 
 /**
- * The buffers that must have space for the largest command or response. If the size of such a buffer is not set, it is derived from the
- * limits for commands and responses.
+ * Computes and checks the sizes of the buffers that must hold the largest command or response. A size that is not set is derived from the
+ * maximum lengths of commands and responses.
  */
 final class BufferSizes {
-    /** A record may use an eighth of a ring, including its header. */
+    /** A record with its header may use at most an eighth of a ring. The factor 16 leaves space for the header. */
     private static final int RECORDS_IN_A_RING = 16;
     /**
      * Minimum number of maximum-size commands that a log buffer must hold. So a command does not have to wait until the previous one is
@@ -78,7 +78,7 @@ final class BufferSizes {
 
     /**
      * Sets the buffer size of connections. A buffer of a connection always has space for the largest message from or to a client. A smaller
-     * setting is ignored, because a new release may make these messages longer.
+     * setting is raised and not rejected, because a new release may make these messages longer.
      */
     private void connections() {
         final int messageBytes = ClientFrame.largestLength(

@@ -22,7 +22,7 @@ public final class ChangeException extends RuntimeException {
         return new ChangeException(head(what, nodeId, refusal) + ", leaderId=" + leaderId + advice(refusal), refusal);
     }
 
-    /** @param nodeId id of the node that was asked, which need not be the node that the change is about */
+    /** @param nodeId id of the node that was asked, which may differ from the node that the change adds or removes */
     private static String head(final String what, final int nodeId, final int refusal) {
         return what + " refused by node " + nodeId + ": reason=" + Refusal.name(refusal);
     }
@@ -37,7 +37,7 @@ public final class ChangeException extends RuntimeException {
         };
     }
 
-    /** The change was rejected. The details end with what to do. */
+    /** The change was rejected. The text in {@code details} ends with advice for the operator. */
     static ChangeException explained(final String what, final int nodeId, final int refusal, final String details) {
         return new ChangeException(head(what, nodeId, refusal) + ", " + details, refusal);
     }

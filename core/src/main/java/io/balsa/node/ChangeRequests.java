@@ -66,8 +66,8 @@ final class ChangeRequests {
     }
 
     /**
-     * Returns the rejection for a client that may not administer the cluster, or null if the client is allowed. A node that is not the
-     * leader rejects all requests anyway.
+     * Returns the rejection for a client that may not administer the cluster, or null if the client is allowed. Also returns null on a node
+     * that is not the leader, because that node rejects the request later anyway.
      */
     private @Nullable Outcome refusal(final long connectionId, final int operation, final byte[] credentials) {
         if (!raft.isLeader()) {
@@ -80,7 +80,7 @@ final class ChangeRequests {
         if (reason == null) {
             return administrators.isCurrent(raft.term()) ? null : delay(operation);
         }
-        // A new leader may not know the login yet. The client tries again.
+        // A new leader may not have applied the client's login yet. The client tries again.
         return new Outcome(
                 administrators.isCurrent(raft.term()) ? ResponseStatus.CHANGE_REFUSED : ResponseStatus.CHANGE_DELAYED,
                 reason);
@@ -88,15 +88,15 @@ final class ChangeRequests {
 
     /**
      * Delays a change while the state of this leader may be outdated, because the permission check needs the current state. After a
-     * restart, the state may not contain any users yet. The client repeats the request. A transfer is not delayed, because it may be the
-     * only way to replace a leader that cannot commit.
+     * restart, the state may not contain any users yet. The client repeats the request. A leadership transfer is not delayed, because it
+     * may be the only way to replace a leader that cannot commit.
      */
     private @Nullable Outcome delay(final int operation) {
         if (operation == ClusterOperation.LEAD.value()) {
             return null;
         }
         if (operation == ClusterOperation.LIFT_ZONES.value()) {
-            // Otherwise the state would stay outdated for as long as a zone is unreachable.
+            // Otherwise the leader cannot commit while a zone is unreachable, so its state stays outdated.
             adminRequests.commitFirstEntryInOneZone();
         }
         return new Outcome(ResponseStatus.CHANGE_DELAYED, "the leader has not applied an entry of its term yet");
@@ -132,15 +132,15 @@ final class ChangeRequests {
         }
     }
 
-    /** Adds a learner. An existing voter stays a voter, so a node is not demoted if it is added again. */
+    /** Adds a learner. If the node is already a voter, it stays a voter. So a repeated request does not demote it. */
     private CompletableFuture<?> addLearner(final int targetId) {
         final Operation asVoter = raft.membership().isWitness(targetId) ? Operation.ADD_WITNESS : Operation.ADD_VOTER;
         return change(raft.membership().isVoter(targetId) ? asVoter : Operation.ADD_LEARNER, targetId);
     }
 
     /**
-     * Removes a node. A leader first transfers its leadership, and the next leader removes it. This avoids an election timeout without a
-     * leader. If the removal is not allowed, the leader stays leader.
+     * Removes a node. If that node is the leader, it first transfers its leadership, and the next leader removes it. So the cluster does
+     * not have to wait an election timeout for a new leader. If the removal is not allowed, the leader stays leader.
      */
     private CompletableFuture<?> remove(final int targetId) {
         final MembershipChange removal = MembershipChange.of(Operation.REMOVE, targetId);

@@ -66,12 +66,12 @@ final class ClientRequests implements IngressHandler {
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
     private final UnsafeBuffer sessionOpen = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
-    /** Text for the rejection of all reads, on a witness or a closing node. Null on any other node. */
+    /** Text with which a witness or a closing node rejects all reads. Null on any other node. */
     private @Nullable UnsafeBuffer whyNoReads;
 
     private boolean closing;
     private boolean diskFull;
-    /** Length of the longest frame that did not fit since the disk became full. */
+    /** Length of the longest entry that did not fit into the log since the disk became full. */
     private int missedBytes;
 
     private boolean othersFull;
@@ -100,11 +100,12 @@ final class ClientRequests implements IngressHandler {
         this.clock = clock;
     }
 
-    /** A duty cycle starts. Returns the number of entries that were appended because timers have expired. */
+    /** Called at the start of a duty cycle. Returns the number of entries that were appended because timers have expired. */
     int startCycle() {
         final int count = clock.startCycle();
         if (clock.isBlocked()) {
-            // Treat this like a rejected write, so that another node becomes leader even if no client writes anything.
+            // The log has no room for the entry that lets a timer expire. Treat this like a rejected write, so that
+            // another node becomes leader even if no client writes anything.
             hasRoom(clock.entryBytes());
         }
         return count;
@@ -172,8 +173,9 @@ final class ClientRequests implements IngressHandler {
     }
 
     /**
-     * Returns whether all members apply the response limit in the log. A member of an older release ignores it and would store different
-     * responses. A member that is not connected may run such a release.
+     * Returns whether all members respect the maximum response length that the log sets for a session. A member with an older release
+     * ignores this limit, and would store different responses. A member that is not connected counts as old, because its release is not
+     * known.
      */
     private boolean doAllLimitResponses() {
         final Membership members = raft.membership();
@@ -296,7 +298,7 @@ final class ClientRequests implements IngressHandler {
 
     private boolean refuseRead(final long connectionId, final long correlationId) {
         final UnsafeBuffer reason = whyNoReads != null ? whyNoReads : isLeaderTooOld() ? OLD_VERSION : EMPTY;
-        // This is also the answer of a leader that cannot confirm reads: the client then looks for another one.
+        // A leader that cannot confirm reads also answers NOT_LEADER. The client then tries another node.
         final ResponseStatus status = closing ? refusal() : ResponseStatus.NOT_LEADER;
         return egress.offerReply(connectionId, correlationId, status.code(), reason, 0, reason.capacity());
     }
@@ -309,8 +311,8 @@ final class ClientRequests implements IngressHandler {
     /**
      * Appends an entry.
      *
-     * @return false if the request must wait, because too many entries are uncommitted, leadership is changing, or a snapshot is being
-     *     loaded. During loading, the state machine cannot decide about commands
+     * @return false if the request must wait. That happens if too many entries are uncommitted, or if leadership is changing. It also
+     *     happens while a snapshot is being loaded, because the state machine then cannot check commands
      */
     private boolean append(final int type, final DirectBuffer buffer, final int offset, final int length) {
         final long index = apply.isAwaitingRestore() ? Refusal.BACK_PRESSURED : raft.propose(1);
@@ -321,7 +323,10 @@ final class ClientRequests implements IngressHandler {
         return true;
     }
 
-    /** Sets whether writes are rejected because the other members store no entries. Clients get the same status as for a full disk. */
+    /**
+     * Sets whether writes are rejected because the other members do not store this leader's entries. Clients get the same status as for a
+     * full disk.
+     */
     void refuseWrites(final boolean isRefusing) {
         othersFull = isRefusing;
     }

@@ -8,7 +8,8 @@ import io.balsa.monitoring.TimeHistogram;
 /**
  * Receives the requests of clients and operators, and sends the answers.
  *
- * <p>For each request, it measures an upper limit of the waiting time. This is the time since the last cycle that emptied the ingress ring.
+ * <p>For each request, this class measures how long the request may have waited. That is the time since the last cycle that emptied the
+ * ingress ring.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -47,7 +48,7 @@ final class ClientTraffic {
         this.batch = batch;
     }
 
-    /** Reads the requests of clients of this process. Other requests arrive through the selector. */
+    /** Reads the requests of clients of this process. Requests of other processes arrive through the selector. */
     int receive() {
         return port.takeIn();
     }
@@ -58,7 +59,7 @@ final class ClientTraffic {
     }
 
     /**
-     * Passes a batch of requests to the core, and then the requests of operators. Returns the amount of work.
+     * Passes a batch of client requests to the core, and then the requests of operators. Returns the amount of work.
      *
      * @param wasIdle whether the node was idle before this cycle; new requests then had no waiting time
      */
@@ -69,7 +70,7 @@ final class ClientTraffic {
         return taken + adminRequests.doWork();
     }
 
-    /** The clock is set first if a timer has expired. */
+    /** Takes a batch from the ingress ring. If a timer has expired, first appends an entry that sets the cluster's clock. */
     private int takeBatch(final long nowNs, final boolean wasIdle) {
         if (wasIdle && !hasBacklog) {
             waitingSinceNs = nowNs;

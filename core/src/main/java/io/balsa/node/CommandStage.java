@@ -3,15 +3,15 @@ package io.balsa.node;
 import io.balsa.codec.sbe.storage.StageSampleEncoder;
 
 /**
- * The stages that a command passes on the leader. The time of each stage can be recorded. They are in order, except {@link #DURABLE}, which
- * happens in parallel. The step numbers refer to the description of the package {@code io.balsa}.
+ * The stages that a command passes on the leader. The time of each stage can be recorded. The stages follow each other in the order listed.
+ * Only {@link #DURABLE} happens in parallel to the others. The step numbers refer to the description of the package {@code io.balsa}.
  */
 public enum CommandStage {
     /** Steps 1 and 2: the duty cycle has read the sockets, and the request is in the ingress ring. */
     RECEIVED(StageSampleEncoder.receivedNsEncodingOffset()),
     /** Steps 3 to 5: the requests of this cycle were taken from the ring, and their bytes are in the append buffer. */
     APPENDED(StageSampleEncoder.appendedNsEncodingOffset()),
-    /** Step 6b: the transport has accepted the entry for the first other member. A group of one never reaches this stage. */
+    /** Step 6b: the transport has accepted the entry for the first other member. A cluster with one node never reaches this stage. */
     SENT(StageSampleEncoder.sentNsEncodingOffset()),
     /** Step 6a: the sync of the leader has finished, and the duty cycle has noticed it. */
     DURABLE(StageSampleEncoder.durableNsEncodingOffset()),
@@ -19,7 +19,7 @@ public enum CommandStage {
     COMMITTED(StageSampleEncoder.committedNsEncodingOffset()),
     /** Step 9: the commands of this cycle are applied, and their responses are in the egress ring. */
     APPLIED(StageSampleEncoder.appliedNsEncodingOffset()),
-    /** Step 10: the answers of this cycle were offered to their sockets. */
+    /** Step 10: the answers of this cycle were written to the clients' sockets, as far as the sockets had space. */
     ANSWERED(StageSampleEncoder.answeredNsEncodingOffset());
 
     private final int offset;

@@ -16,9 +16,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Activates a new command version when all members can apply it; see {@link StateMachine#commandVersion}.
  *
- * <p>The leader does this with a log entry. It uses the versions that the members have reported on their current connections, because an
- * upgraded member may have returned to the old build. If a membership change is in progress, the leader waits until it has ended, because
- * the new member may be too old.
+ * <p>The leader activates the version with a log entry. It uses only the versions that the members have reported on their current
+ * connections. An earlier report may be outdated, because an upgraded member may have returned to the old build. If a membership change is
+ * in progress, the leader waits for its end, because a new member may run an older build.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -32,7 +32,7 @@ final class CommandVersions {
     private final Transport transport;
     private final PeerReports reports;
     private final ApplyAgent apply;
-    /** Index of the last entry that this node has appended. Another leader may have replaced it. */
+    /** Index of the last version entry that this node has appended. Another leader may have replaced that entry. */
     private long raisedIndex;
 
     private long raisedTerm;
@@ -55,7 +55,7 @@ final class CommandVersions {
         this.apply = apply;
     }
 
-    /** Checks again. Called once per tick. */
+    /** Activates a newer version if that is possible now. Called once per tick. */
     void tick() {
         if (raft.isLeader() && isInForceKnown() && raft.status().unappliedMembershipIndex() == 0) {
             final int version = newestOfAllMembers();
@@ -66,8 +66,8 @@ final class CommandVersions {
     }
 
     /**
-     * Returns whether this leader has applied all entries of earlier leaders and its own last entry. If so, no entry in the log can still
-     * activate another version.
+     * Returns whether this leader has applied all entries of earlier leaders and its own last version entry. If so, no entry in the log can
+     * still activate another version.
      */
     boolean isInForceKnown() {
         return !apply.isAwaitingRestore()
@@ -76,8 +76,8 @@ final class CommandVersions {
     }
 
     /**
-     * Returns whether no change of the active version is pending. That can change when a member connects or is upgraded, or when a full
-     * disk has space again.
+     * Returns whether the active version stays the same for now. The result can change when a member connects or is upgraded, or when a
+     * full disk has space again.
      */
     boolean isSettled() {
         return isInForceKnown() && (newestOfAllMembers() <= apply.commandVersion() || !hasRoom());

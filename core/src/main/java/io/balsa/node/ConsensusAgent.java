@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the duty cycle of a node. {@link #cycle} shows the order of the steps.
  *
- * <p>A cycle reads all inputs, drains the core once, and sends all outputs. So requests form batches under load, without any timer.
- * {@link CyclePace} decides when a cycle begins.
+ * <p>A cycle reads all inputs, drains the core once, and sends all outputs. Under load, each cycle therefore handles a batch of requests,
+ * and batching needs no timer. {@link CyclePace} decides when a cycle begins.
  *
- * <p>Threading: one thread. Errors: any exception is final, and the agent ends with an {@link AgentTerminationException}.
+ * <p>Threading: one thread. Errors: any exception ends the agent with an {@link AgentTerminationException}.
  */
 final class ConsensusAgent implements Agent {
     private final CyclePace pace;
@@ -75,8 +75,8 @@ final class ConsensusAgent implements Agent {
         work += disk.takeInSyncs();
         work += takeInTime(nowNs);
 
-        // Outputs. The sync starts after the drain: commits wait for the followers, so the entries are sent to them
-        // first.
+        // Outputs. The drain comes before the sync. A commit waits for the followers, so they should get the entries as
+        // early as possible.
         work += core.drain(nowNs);
         disk.startSync();
         work += state.doWork();
@@ -99,7 +99,7 @@ final class ConsensusAgent implements Agent {
         return 1;
     }
 
-    /** Also called after a failure, even if the node is not closed. So requests do not wait forever. */
+    /** Also runs after a failure, before the node is closed. So open requests fail and do not wait forever. */
     @Override
     public void onClose() {
         status.close();
@@ -109,7 +109,8 @@ final class ConsensusAgent implements Agent {
     }
 
     /**
-     * Stops this agent because another agent of the node has failed, so that it sends no more votes or acknowledgements. Any thread may call this.
+     * Stops this agent after another agent of the node has failed. The node then sends no more votes or acknowledgements. Any thread may
+     * call this.
      */
     void stop(final Throwable reason) {
         stopReason = reason;

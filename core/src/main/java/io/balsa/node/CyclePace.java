@@ -8,9 +8,9 @@ import org.agrona.concurrent.NanoClock;
 /**
  * Decides when the next duty cycle begins, and whether a tick is due in it.
  *
- * <p>After a cycle without work, the thread waits in the selector. An input, work from another thread or the next tick wakes it. So an idle
- * node does not use a core, and messages do not wait. If there are free cores, {@link NodeSetting#IDLE_SPIN_US} lets the thread check for
- * work for some time before it waits.
+ * <p>After a cycle without work, the thread waits in the selector. It wakes up for an input, for work from another thread, or for the next
+ * tick. So an idle node does not use a core, and messages do not wait. If there are free cores, {@link NodeSetting#IDLE_SPIN_US} lets the
+ * thread check for work for some time before it waits.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -35,7 +35,7 @@ final class CyclePace {
         spinNs = TimeUnit.MICROSECONDS.toNanos(config.get(NodeSetting.IDLE_SPIN_US));
     }
 
-    /** Returns whether a tick is due, and starts the next one. */
+    /** Returns whether a tick is due. If so, schedules the next tick. */
     boolean takeTick(final long nowNs) {
         return ticks.take(nowNs);
     }
@@ -53,7 +53,7 @@ final class CyclePace {
     /**
      * Reads the inputs. If the last cycle had no work, waits for inputs first.
      *
-     * @param isPending whether another thread has new work for the cycle, so that it must not wait
+     * @param isPending whether another thread has new work for the cycle; if so, this method does not wait
      */
     int takeInArrivals(final BooleanSupplier isPending) {
         if (!wasIdle || !waitsWhenIdle || spins()) {

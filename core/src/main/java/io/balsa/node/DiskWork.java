@@ -12,7 +12,8 @@ import org.agrona.concurrent.NanoClock;
 /**
  * Connects the duty cycle with the disk work of a node. Other threads do this work, except with {@link ThreadingMode#SHARED_INLINE_SYNC}.
  *
- * <p>A leader steps down if a sync takes too long. With a blocked disk it delays the whole group, and another node may have a better disk.
+ * <p>A leader steps down if a sync takes too long. A leader with a blocked disk delays the whole cluster, and another node may have a
+ * better disk.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -46,7 +47,7 @@ final class DiskWork {
         worksInline = config.threadingMode() == ThreadingMode.SHARED_INLINE_SYNC;
     }
 
-    /** Returns whether a completed sync was not reported to the core yet. */
+    /** Returns whether there is a completed sync that the core does not know of yet. */
     boolean isPending() {
         return sync.completedSequence() != persistedSequence;
     }
@@ -99,7 +100,10 @@ final class DiskWork {
         }
     }
 
-    /** Does the work if no other thread does it. A slow sync blocks this cycle, so its duration is checked afterwards. */
+    /**
+     * Does the disk work on this thread, if the node has no disk threads. A slow sync blocks this cycle, so its duration is checked
+     * afterwards.
+     */
     int doWorkInline() {
         if (!worksInline) {
             return 0;
@@ -119,8 +123,8 @@ final class DiskWork {
     }
 
     /**
-     * If the disk work runs on this thread, stops it and releases its files and its views of the state. The state machine is closed after
-     * that.
+     * Stops the disk work if it runs on this thread. This releases its open files, and the views of the state that snapshots use. The state
+     * machine is closed after that.
      */
     void close() {
         if (worksInline) {
@@ -128,7 +132,7 @@ final class DiskWork {
         }
     }
 
-    /** The log could not be synced, which is final. */
+    /** The log could not be synced. This stops the node. */
     private static final class SyncFailedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

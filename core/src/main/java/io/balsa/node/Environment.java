@@ -62,17 +62,17 @@ public interface Environment extends AutoCloseable {
      * Opens the port for clients. Called once.
      *
      * @param gatewayId identifies requests that came through this port
-     * @param status provides the status of the node for clients
+     * @param status provides the node's status for replies to clients
      */
     ClientPort openClientPort(
             NodeConfig config, long gatewayId, IngressRing ingress, EgressRing egress, StatusSource status);
 
     /**
-     * Opens the port for monitoring systems, if this environment has one and the settings ask for it. Called once. If the port is in use,
+     * Opens the port for monitoring systems, if this environment has one and the settings enable it. Called once. If the port is in use,
      * the node works without it.
      *
      * @param pages creates the page for each path; any thread may call it
-     * @return closes the port
+     * @return a handle that closes the port
      */
     default AutoCloseable openMonitoringPort(final NodeConfig config, final Map<String, Supplier<HttpPage>> pages) {
         return () -> {};

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * Defines what happens if a node cannot continue. Possible causes are a failed write or sync, a damaged log, a violated invariant, or an
  * error in the state machine.
  *
- * <p>When the policy is called, the agents of the node have stopped. All earlier acknowledgements are still valid. The node does not try
- * again, because after a failed sync, the kernel may report success for data that it has dropped.
+ * <p>When the policy is called, the agents of the node have stopped. All earlier acknowledgements are still valid. The node does not retry.
+ * After a failed sync, the kernel may have dropped the data and still report success for the next sync.
  *
  * <p>Threading: called once, on a separate thread after the duty cycle has ended. In {@link ThreadingMode#INVOKER}, called on the thread
  * that runs the node. The policy may close the node or end the process.

@@ -8,19 +8,21 @@ import java.util.function.Supplier;
 /**
  * Delays the first election of a node without data. This gives members that joined the cluster later some time to connect.
  *
- * <p>Such a node may be the first one of a new cluster, or it may have lost its disk. In a cluster that grew, the first members could then
- * elect a leader among themselves and start again without the data. The first message of another member tells the node that it has lost
- * data, see {@link PeerIndexes}. The node knows the later members from its settings, or because they introduce themselves.
+ * <p>A node without data may belong to a new cluster, or it may have lost its disk. Suppose that a cluster has grown, and its first members
+ * lose their disks. They could elect a leader among themselves, and start again without the data. The first message from a later member
+ * prevents this: it tells the node that data was lost, see {@link PeerIndexes}. The node knows the later members from its settings, or
+ * because they introduce themselves.
  *
- * <p>The delay is limited, because the other nodes of a new cluster may start later. But if a connected member has a log, the node never starts
- * the first election. It has lost its disk or has started late, and waits for the leader of that log. It still votes.
+ * <p>The delay is limited, because the other nodes of a new cluster may start later. But if a later member has reported a log, this node
+ * never starts the first election. This node has then lost its disk or has started late, so it waits for the leader of that log. It can
+ * still vote for other nodes.
  *
  * <p>Threading: the consensus duty cycle.
  */
 final class FirstElection {
     /**
-     * Maximum delay in milliseconds, unless an election timeout is longer. A member needs up to four seconds to notice that its connection is
-     * dead, to give up an attempt, and to connect again.
+     * Maximum delay in milliseconds, unless an election timeout is longer. A member may need four seconds to come back. It must notice that
+     * its connection is dead, give up one connection attempt, and connect again.
      */
     static final int MAX_WAIT_MS = 4_500;
 
@@ -42,7 +44,7 @@ final class FirstElection {
     /**
      * Creates the delay for a starting node.
      *
-     * @param nodeIds returns the ids of this node and its peers, sorted; another array after each change
+     * @param nodeIds returns the ids of this node and its peers, sorted; returns a new array after each change
      * @param isConnected returns whether a node is connected and has sent its first message
      * @param hasLog returns whether a node has said that its log has committed entries
      */
@@ -62,7 +64,7 @@ final class FirstElection {
         lookForLaterMembers(raft);
     }
 
-    /** Starts the delay whenever another later member becomes known. */
+    /** Starts the delay again whenever this node learns of a new member that is not one of the first members. */
     private void lookForLaterMembers(final Raft raft) {
         if (nodeIds.get() == seenIds) {
             return;
@@ -76,7 +78,7 @@ final class FirstElection {
         final boolean mayElectItself = raft.status().isPromotable() && raft.term() == 0 && raft.lastIndex() == 0;
         if (mayElectItself && isAnyNew && !isLeaderAwaited) {
             ticksLeft = waitTicks;
-            // Otherwise, the election could start in the last tick of the delay, just before the check for logs.
+            // Add one tick, so that the election cannot start just before tick() checks whether a member has a log.
             setTimeout(raft, ticksLeft + 1);
         }
     }

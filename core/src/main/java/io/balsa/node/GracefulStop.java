@@ -28,7 +28,7 @@ final class GracefulStop {
         return asked && done.getCount() != 0;
     }
 
-    /** Requests the preparation. {@link #await} waits for its end. */
+    /** Asks the node to prepare for the stop. {@link #await} waits until the node is ready. */
     void ask() {
         asked = true;
     }
@@ -50,15 +50,15 @@ final class GracefulStop {
         if (++elapsedTicks > patienceTicks || isDispensable(raft)) {
             done.countDown();
         } else if (!isHandingOver) {
-            // The request is sent only once. If two followers started an election, they would split the votes.
+            // The transfer is started only once. If two followers started an election, they would split the votes.
             isHandingOver = handOver(raft);
         }
     }
 
     /**
      * Returns whether the cluster does not need this node any more. After a transfer, the node stays until the next leader has committed an
-     * entry of its own term. In a group of two, the other node needs this node's vote, and also its acknowledgement to commit earlier
-     * entries.
+     * entry of its own term. In a cluster of two, the other node needs this node's vote. It also needs this node's acknowledgement to
+     * commit earlier entries.
      */
     private boolean isDispensable(final Raft raft) {
         if (raft.isLeader()) {
@@ -87,7 +87,7 @@ final class GracefulStop {
     /**
      * Starts to transfer leadership to the follower with the most entries.
      *
-     * @return false if no follower has sent a message in the current period of the leader's activity check
+     * @return false if the transfer did not start, for example because no follower has recently sent a message
      */
     static boolean handOver(final Raft raft) {
         final Membership membership = raft.membership();

@@ -4,29 +4,29 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 
 /**
- * Asks another node to become leader if this one cannot serve its clients well. There are two such cases: the node rejects writes because
- * its disk is full, or it is loading a received snapshot.
+ * Asks another node to become leader if this leader cannot serve its clients well. There are two such cases: the node rejects writes
+ * because its disk is full, or it is loading a received snapshot.
  *
  * <p>The leader does not know which other node is better. So it asks the voters in turn. The voter that it asks becomes leader as soon as
- * it has all entries. If the disk is full and the leadership returns to this node, the node stays leader for some minutes. So if all disks
- * are full, there are only a few elections. When other nodes have space again, one of them becomes leader.
+ * it has all entries. The leadership may return to this node while its disk is still full. The node then stays leader for some minutes. So
+ * if all disks are full, there are only a few elections. When other nodes have space again, one of them becomes leader.
  *
- * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So that node
- * first keeps the leadership only briefly, and longer each time it returns.
+ * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So a preferred
+ * leader with a full disk passes the leadership on again soon. It waits longer each time the leadership returns.
  *
  * <p>Threading: the consensus duty cycle.
  */
 final class ImpairedLeader {
     /**
-     * Longest time for which a leader with a full disk keeps its role, in units of the time between two requests. After that time, other
-     * nodes may have space again.
+     * Longest time for which a leader with a full disk keeps its role, as a multiple of {@code ticksBetween}. After that time, other nodes
+     * may have space again.
      */
     static final int LONG_REST = 500;
 
     private final int nodeId;
     private final int ticksBetween;
     private final int firstKeepTicks;
-    /** Length of the next pause after the leadership was lost because of a full disk. */
+    /** Number of ticks without a new transfer, after this node next gives up its leadership because of a full disk. */
     private int keepTicks;
 
     private int askedId;
@@ -36,7 +36,7 @@ final class ImpairedLeader {
     /**
      * Creates the check.
      *
-     * @param ticksBetween number of ticks after which a request to another node counts as failed
+     * @param ticksBetween number of ticks after which a leadership transfer counts as failed
      * @param isPreferred whether this node is a preferred leader
      */
     ImpairedLeader(final int nodeId, final int ticksBetween, final boolean isPreferred) {

@@ -7,7 +7,7 @@ import org.agrona.concurrent.AgentInvoker;
  * The agents of a node without threads ({@link ThreadingMode#INVOKER}). The owner of the node runs all of them together or each one
  * separately.
  *
- * <p>Threading: one thread. Errors: passed to the same handlers as in the other modes. An agent that has ended does nothing.
+ * <p>Threading: one thread. Errors: the same handlers get them as in the other threading modes. An agent that has ended does nothing.
  */
 final class InvokedAgents implements AutoCloseable {
     private final AgentInvoker consensus;

@@ -5,12 +5,12 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Suggests the most similar key for an unknown one.
+ * Suggests the known key that is most similar to an unknown key.
  *
  * <p>Threading: stateless.
  */
 public final class KeyHint {
-    /** The id of a member. It is read as a key if the list of members continues on a new line without a backslash before it. */
+    /** Matches the id of a member. An id is mistaken for a key if the members list continues on a new line and the backslash is missing. */
     private static final Pattern MEMBER_ID = Pattern.compile("[0-9]+");
 
     /** Matches the start of a comment or a section in other file formats. */

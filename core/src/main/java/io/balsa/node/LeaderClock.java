@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sets the clock of the cluster while this node is the leader. It does so when a timer expires, and before commands, at most once per duty
- * cycle. The clock is replicated with log entries, see {@link Timers}.
+ * Sets the clock of the cluster while this node is the leader. The leader sets the clock by appending a <em>time entry</em> to the log. It
+ * does so when a timer expires, and before commands, but at most once per duty cycle. See {@link Timers}.
  *
  * <p>Does nothing if the state machine is not a {@link TimedStateMachine}.
  *
@@ -44,13 +44,13 @@ final class LeaderClock {
 
     /** Whether the clock was set for the commands of this duty cycle. */
     private boolean isSet;
-    /** Whether a command has waited for space since the last time entry, when this duty cycle started. */
+    /** Whether this duty cycle started with a command that has its time entry but still waits to be appended. */
     private boolean isKept;
     /** Whether a timer has expired, but the log has no room for the time entry. */
     private boolean isBlocked;
-    /** Whether a command has come in this duty cycle after the clock was set. */
+    /** Whether a command has arrived in this duty cycle after the clock was set. */
     private boolean isFollowed;
-    /** Time in the last entry that this node has appended as leader, and index and term of that entry. */
+    /** Time in the last time entry that this node has appended as leader. The next two fields are its index and its term. */
     private long writtenMs;
 
     private long writtenIndex;
@@ -76,15 +76,15 @@ final class LeaderClock {
         stepMs = stateMachine instanceof TimedStateMachine timed ? timed.timeStepMs() : 1;
     }
 
-    /** Returns the length of the entry in the log that sets the clock for a command, 0 if the clock is not used. */
+    /** Returns the length of a time entry in the log, or 0 if the clock is not used. */
     int entryBytes() {
         return isUsed ? FRAME_BYTES : 0;
     }
 
-    /** A duty cycle starts. Sets the clock if a timer has expired. Returns the number of entries. */
+    /** Called at the start of a duty cycle. Sets the clock if a timer has expired. Returns the number of appended entries. */
     int startCycle() {
-        // If the entry is still the last one, the command after it waits for space. That command keeps the entry's
-        // time. Otherwise a new time entry could use up the space at each attempt.
+        // If the time entry is still the last entry, its command is waiting for space. That command gets no new time
+        // entry. Otherwise, at each attempt, a new time entry could take the space that the command needs.
         isKept = isFollowed && writtenTerm == raft.term() && writtenIndex == raft.lastIndex();
         isSet = false;
         isFollowed = false;
@@ -93,7 +93,7 @@ final class LeaderClock {
             return 0;
         }
         final long expiryMs = apply.nextTimerMs();
-        // If an entry with a later time is not applied yet, the timer will expire with it.
+        // The log may already have a time entry that is late enough. The timer then expires when that entry is applied.
         final boolean isPending = writtenTerm == raft.term() && writtenMs >= expiryMs;
         if (expiryMs != Timers.NOT_SCHEDULED && !isPending) {
             final long nowMs = nowMs();
@@ -112,8 +112,8 @@ final class LeaderClock {
      * Sets the clock for a command, unless this has happened in the same cycle. The log must have room for the command plus
      * {@link #entryBytes}.
      *
-     * @return false if the command must wait, because this node does not know yet whether the clock is used. It is loading a snapshot, or the
-     *     log may contain the version that starts the clock
+     * @return false if the command must wait, because this node does not know yet whether the clock is used. Either the node is loading a
+     *     snapshot, or an unapplied entry may activate the command version that starts the clock
      */
     boolean beforeCommand() {
         if (!isUsed) {
@@ -125,7 +125,7 @@ final class LeaderClock {
         if (apply.commandVersion() < timedSince) {
             return versions.isInForceKnown();
         }
-        // Only the command that has waited keeps the time. The commands behind it may have been sent much later.
+        // Only the command that has waited uses the old time entry. Later commands may be much newer.
         if (isKept && writtenIndex == raft.lastIndex()) {
             isFollowed = true;
             return true;
@@ -159,8 +159,9 @@ final class LeaderClock {
     }
 
     /**
-     * Returns false if a connected member runs the first release, which would stop when it applies a time entry. Once the clock was set,
-     * all members know the entry, even if a setting makes one report an older protocol.
+     * Returns false if a connected member runs the first release, because that member would stop when it applies a time entry. After the
+     * first time entry, all members are known to support such entries. This holds even if a member reports an older protocol because of
+     * {@code peer.version}.
      */
     private boolean isEntryKnownToMembers() {
         if (apply.timeMs() != 0) {

@@ -11,21 +11,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notifies listeners when this node becomes leader, and when it may lose leadership, before another node can be elected.
+ * Notifies listeners when this node becomes leader, and when it may lose leadership. The second notification comes before another node can
+ * be elected.
  *
- * <p>This uses the lease of the core (dissertation, 6.4.1): after a majority has heard from this leader, that majority elects no other
- * leader for some time. Each duty cycle checks the lease, which must be valid until the next cycle.
+ * <p>This class uses the core's leader lease (dissertation, 6.4.1): after a majority has heard from this leader, that majority elects no
+ * other leader for some time. Each duty cycle checks that the lease is valid at least until the next cycle.
  *
  * <p>A voter of the first release may help to elect another leader during a lease. So while such a voter is connected, no leader has a
- * lease. Queries then cannot use a lease either, and no listener is notified of a new leader.
+ * lease. Queries then cannot use a lease, and no listener is told that its node is leader.
  *
  * <p>Threading: any thread may add listeners. The consensus duty cycle calls all other methods.
  */
 final class LeadershipNotice {
     private static final System.Logger LOGGER = System.getLogger(RaftNode.class.getName());
     /**
-     * Number of ticks by which the timeout of a voter can end too early. A voter counts the current tick as a whole one, and that tick may
-     * have been late.
+     * Number of ticks by which the timeout of a voter can end too early. The voter's first tick may come directly after the leader's
+     * message. That tick may also be late, so that the second tick follows sooner.
      */
     private static final int INEXACT_TICKS = 2;
     /** Maximum difference between the speeds of two clocks, as a fraction. */
@@ -50,7 +51,8 @@ final class LeadershipNotice {
     }
 
     /**
-     * Returns how long a leader can be sure that there is no other leader, in nanoseconds. The time starts at its last contact with a majority.
+     * Returns how long a leader can be sure that there is no other leader, in nanoseconds. This time starts at the leader's last contact
+     * with a majority.
      */
     static long leaseNs(final NodeConfig config) {
         final long ticks = config.get(NodeSetting.ELECTION_TICKS) - INEXACT_TICKS;
@@ -92,7 +94,8 @@ final class LeadershipNotice {
                 && raft.status().holdsLease(nowNs + tickNs);
         tell(isLeading ? raft.term() : NOT_LEADING);
         if (raft.status().hasForfeitedLease()) {
-            // In a new term, the leader can have a lease again, whether it is this node or another one.
+            // This leader cannot get a lease again in its term. After a new election, the leader can, even if it is
+            // this node again.
             raft.stepDown();
         }
     }

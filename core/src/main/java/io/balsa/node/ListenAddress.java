@@ -11,11 +11,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the address on which a node listens. This is the setting {@code bind}, or else the address at which others reach the node.
+ * Computes the address on which a node listens. This is the setting {@code bind}. Without that setting, it is the address at which others
+ * reach the node.
  *
  * <p>On many systems, the machine's own name resolves to a loopback address, for example 127.0.1.1 on Debian. A node that listened there
- * could connect to others, but the others could not connect to it. If other members are on other machines, the node then listens on all
- * addresses. A single address could be the wrong one, because other members and local clients may use different networks.
+ * could connect to others, but the others could not connect to it. So in this case, the node listens on all addresses, unless all members
+ * are on this machine. A single address could be the wrong one, because other members and local clients may use different networks.
  *
  * <p>Threading: stateless. Resolves host names, which may block.
  */
@@ -29,7 +30,7 @@ final class ListenAddress {
         return of(config, port, ListenAddress::lookUp);
     }
 
-    /** Same as above, with a given function to resolve names. It returns null for an unknown name. */
+    /** Same as the method above, but resolves names with the given function. That function returns null for an unknown name. */
     static InetSocketAddress of(
             final NodeConfig config, final int port, final Function<String, @Nullable InetAddress> names) {
         final InetSocketAddress address = find(config, port, names);
@@ -96,8 +97,8 @@ final class ListenAddress {
     }
 
     /**
-     * Warns if members on other machines cannot reach this node. The address may be intended, because the node is then available for
-     * clients and members on its own machine.
+     * Warns if members on other machines cannot reach this node. This is only a warning, because clients and members on the same machine
+     * can still reach the node.
      */
     private static void warnOfOthers(final NodeConfig config, final String host, final int port) {
         if (config.members().size() > 1) {

@@ -34,7 +34,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * The file system, the clock and the network of the machine, with one selector for peers and clients. A simulator can replace parts of it.
+ * The file system, the clock and the network of the machine, with one selector for peers and clients. A simulator can replace each of them.
  */
 class MachineEnvironment implements Environment {
     /**
@@ -94,7 +94,7 @@ class MachineEnvironment implements Environment {
     }
 
     /**
-     * Logs a warning if the memory is not sufficient for a node. In this case, Linux kills the process without a message.
+     * Logs a warning if the memory is not sufficient for a node. When the memory runs out, Linux kills the process without a message.
      *
      * @param machineBytes memory of the machine or of the container
      */

@@ -38,7 +38,7 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
         }
     }
 
-    /** Returns whether a text can be a valid host, without a lookup. */
+    /** Returns whether a text has the form of a host name or an IP address. Does not resolve the name. */
     private static boolean isHost(final String text) {
         final Matcher numbers = FOUR_NUMBERS.matcher(text);
         if (numbers.matches()) {
@@ -80,7 +80,7 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
     /**
      * Reads a setting with the form {@code host:peerPort:clientPort}, or only {@code host}.
      *
-     * @param portsOf provides the ports if the text has none; null if there are no such ports
+     * @param portsOf member whose ports are used if the text has none; may be null
      * @throws IllegalArgumentException if the text has another form; the message names the key
      */
     static Member ofSetting(final String key, final String text, final int nodeId, final @Nullable Member portsOf) {
@@ -109,7 +109,9 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
         return new PeerAddress(nodeId, host, peerPort);
     }
 
-    /** Returns whether the host stands for all addresses of a machine, such as 0.0.0.0. Other machines cannot connect to it. */
+    /**
+     * Returns whether the host stands for all addresses of a machine, such as 0.0.0.0. Other machines cannot connect to such an address.
+     */
     boolean isWildcard() {
         return WILDCARD.matcher(host).matches();
     }

@@ -11,10 +11,10 @@ import org.agrona.DirectBuffer;
 /**
  * Applies membership entries in log order, so they take effect at the same index on all nodes.
  *
- * <p>Each change was checked before it was proposed. A change can be invalid nevertheless, for example if it comes from a leader that was
+ * <p>Each change was checked before it was proposed. A change can still be invalid, for example if it comes from a leader that was
  * replaced. It then has no effect on any node.
  *
- * <p>Threading: the consensus duty cycle, which applies.
+ * <p>Threading: the consensus duty cycle, while it applies entries.
  */
 final class MembershipApplier implements MembershipHandler {
     private final int nodeId;

@@ -25,12 +25,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Handles requests for membership changes on the leader. Appends each change to the log and completes its future.
  *
- * <p>When the future is complete, former voters may be stopped, and any minority of the new voters may fail, including the leader. By then,
- * the others must know that the change is committed. Otherwise they would wait for the votes of the former voters forever.
+ * <p>When the future is complete, former voters may be stopped, and any minority of the new voters may fail, including the leader. So at
+ * that time, the remaining voters must already know that the change is committed. Otherwise they would wait for the votes of the former
+ * voters forever.
  *
- * <p>So the leader appends a no-op membership entry. A log that contains this entry proves that the change before it is committed
- * ({@link Raft#onMembershipEntry}). When the entry is applied, a majority of the new voters has it. If the leader is no longer a voter, it
- * stays leader until then.
+ * <p>To tell them, the leader appends a no-op membership entry after the change. A log that contains this entry proves that the change
+ * before it is committed ({@link Raft#onMembershipEntry}). When the entry is applied, a majority of the new voters has it. The leader keeps
+ * its role until then, even if it is no longer a voter.
  *
  * <p>Threading: the consensus duty cycle, except for {@link #check}.
  */
@@ -108,7 +109,7 @@ final class MembershipRequests {
         }
     }
 
-    /** Starts a change. It may have to wait until a majority of the next voters has the log. */
+    /** Starts a change. It may have to wait until a majority of the resulting voters has the log. */
     void begin(final MembershipChange wanted, final CompletableFuture<Membership> asked) {
         final CompletableFuture<Membership> done = wanted.liftsZoneRule() ? zoneRule.resumeBefore(asked) : asked;
         final int tooOldId = raft.isLeader() ? tooOldId(wanted) : 0;
@@ -128,14 +129,14 @@ final class MembershipRequests {
     }
 
     /**
-     * Returns whether a majority of the voters that remain after a change is connected. If commits need two zones, these voters must also
-     * be in two zones.
+     * Returns whether enough voters are connected to form a majority after a change. If commits need two zones, these voters must also be
+     * in two zones.
      */
     boolean leavesQuorum(final MembershipChange wanted) {
         return neededId(wanted, isConnected) == 0 && zoneRule.allows(wanted);
     }
 
-    /** Returns the id of a node that would stop immediately after it joins, 0 for none. */
+    /** Returns the id of a joining node whose release is too old, 0 for none. That node would stop immediately after it joins. */
     private int tooOldId(final MembershipChange wanted) {
         for (int i = 0; i < wanted.operationCount(); i++) {
             final int joiningId = wanted.nodeId(i);
@@ -151,8 +152,8 @@ final class MembershipRequests {
     }
 
     /**
-     * Returns the id of an unavailable voter that the majority would need after a change, 0 for none. The cluster could then commit nothing,
-     * not even the removal of that node.
+     * Returns the id of an unavailable voter that the majority would need after a change, 0 for none. After such a change, the cluster
+     * could commit nothing, not even the removal of that voter.
      */
     private int neededId(final MembershipChange wanted, final IntPredicate isAvailable) {
         final Membership now = raft.membership();
@@ -185,7 +186,7 @@ final class MembershipRequests {
         });
     }
 
-    /** Returns the new voters of a change. Returns none if the change is not possible, because the core reports the reason later. */
+    /** Returns the new voters of a change. Returns an empty array if the change is not possible. The core reports the reason later. */
     private int[] newVoters(final MembershipChange wanted) {
         final Membership now = raft.membership();
         return Arrays.stream(MembershipChanger.applyIfAllowed(now, wanted).voters())
@@ -204,7 +205,7 @@ final class MembershipRequests {
     }
 
     private boolean proceed(final VoterAdmission admission) {
-        // The node may have connected only after the request.
+        // Check the release again, because a new voter may have connected only after the request.
         final int tooOldId = admission.newVoter(isTooOld);
         if (tooOldId != 0) {
             admission.done().completeExceptionally(ChangeException.tooOld(CHANGE, nodeId, tooOldId));
@@ -251,7 +252,7 @@ final class MembershipRequests {
     /** @param index index of the entry, or a {@link Refusal} */
     private void onProposed(final long index, final VoterAdmission admission) {
         if (index == Refusal.JOINT && admission.wanted().liftsZoneRule()) {
-            // The two-zone rule is already off, and a joint membership has no no-op entry.
+            // The two-zone rule is already off. Append no empty entry, because it would end the joint membership.
             admission.done().complete(raft.membership());
         } else if (index < 0) {
             admission.done().completeExceptionally(refused((int) index, admission));
@@ -276,10 +277,10 @@ final class MembershipRequests {
     }
 
     /**
-     * Appends an entry. An empty entry ends a joint membership, and has no effect otherwise. All nodes have space for it, even with a full
-     * disk.
+     * Appends an entry. An empty entry ends a joint membership, and has no effect otherwise. All nodes have space for an empty entry, even
+     * with a full disk.
      *
-     * @param storedIndex index up to which a majority of the next voters must have the log
+     * @param storedIndex index up to which a majority of the resulting voters must have the log
      * @return index of the entry, or a {@link Refusal}
      */
     private long append(final MembershipChange change, final long storedIndex) {
@@ -302,7 +303,8 @@ final class MembershipRequests {
         if (neededId(change, isConnected) != 0) {
             return Refusal.NOT_CONNECTED;
         }
-        // At the start of its term, the leader does not know what the others store, and the core rejects all changes.
+        // At the start of its term, the leader does not know which entries the others have. The checks can be skipped,
+        // because the core then rejects all changes.
         final boolean hasBegun = raft.status().termAt(raft.commitIndex()) == raft.term();
         if (hasBegun && neededId(change, storedIndex) != 0) {
             return Refusal.NOT_CAUGHT_UP;
@@ -322,15 +324,18 @@ final class MembershipRequests {
         return 1;
     }
 
-    /** Handles an applied membership entry. If the leader ends a joint membership automatically, the change is complete only after that. */
+    /**
+     * Handles an applied membership entry. If the leader will end a joint membership automatically, the change is complete only after that
+     * membership has ended.
+     */
     void onApplied(final long index, final Membership before, final Membership now) {
         if (!raft.isLeader() || (now.isJoint() && now.autoLeave())) {
             return;
         }
         confirmationOwed = changesQuorum(before, now);
         if (confirmationOwed) {
-            // An empty entry would end a joint membership. So in a joint membership, only a change of the zone rule is
-            // confirmed, by repeating that change.
+            // An empty entry would end a joint membership. So in a joint membership, the leader confirms only a change
+            // of the two-zone rule. It does so by appending the same change again.
             confirmation = now.isJoint() ? MembershipChange.twoZones(now.needsTwoZones()) : VoterAdmission.NOTHING;
             return;
         }
@@ -360,7 +365,7 @@ final class MembershipRequests {
                 (!raft.isLeader() || raft.term() != change.term()) && forsake(change.done(), "leadership was lost"));
     }
 
-    /** Handles a leader that cannot commit, perhaps for a long time. */
+    /** Reports an unknown outcome for all changes in the log, because this leader may be unable to commit for a long time. */
     void onStuck() {
         changes.removeIf(change -> forsake(
                 change.done(), "the other members store no entries, their disks may be full or a zone may be away"));

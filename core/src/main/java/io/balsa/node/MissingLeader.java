@@ -7,8 +7,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * Logs a warning when this voter has had no leader for some time. Until a majority of the voters is running, such a node seems to do
- * nothing.
+ * Logs a warning when this voter has had no leader for some time. Without the warning, the node would seem to do nothing while it waits for
+ * a majority of the voters.
  *
  * <p>Threading: the consensus duty cycle.
  */

@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
  * Decides the id and the settings of a node that joins. The node is not running yet. It announces its address when it starts.
  *
  * <p>Two processes with the same id could vote twice in a term. So the leader must propose the new learner directly after
- * {@link #chooseId}, and return the id only after that is committed. The core accepts the proposal only if no other membership change is
- * pending.
+ * {@link #chooseId}. It must return the id only after this proposal is committed. The core accepts the proposal only if no other membership
+ * change is pending.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -47,7 +47,8 @@ final class Newcomers {
             throw new IllegalArgumentException(
                     "no id for a new node: nodeId=" + nodeId + "; choose an unused id from 1");
         }
-        // An earlier attempt of this request, whose answer was lost, may have added a learner without an address.
+        // The id of a learner without an address is accepted. An earlier attempt of this request may have added that
+        // learner, and its answer may have been lost.
         if (membership.isVoter(nodeId) || members().stream().anyMatch(member -> member.nodeId() == nodeId)) {
             throw new IllegalArgumentException("this id belongs to a member: nodeId=" + nodeId + ", " + membership
                     + "; choose another id, or remove that member first");

@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the {@link Archiver} of a node, if it has an {@code archive.dir}.
  *
- * <p>Threading: the archiver has a thread of its own in every {@link ThreadingMode}, because its disk may hang. For the same reason, the
- * archiver's state is reported by another thread, which runs this agent. Any thread may read the metrics.
+ * <p>Threading: the archiver has a thread of its own in every {@link ThreadingMode}, because its disk may hang. A thread that hangs cannot
+ * report anything. So another thread runs this agent, which reports the archiver's state. Any thread may read the metrics.
  */
 final class NodeArchive implements Agent, AutoCloseable {
     /** If the archive is behind by this time, the node logs a warning. */
     static final long BEHIND_NS = 30_000_000_000L;
     /** An archive counts as up to date if it is behind by less than this time. */
     private static final long CURRENT_NS = 1_000_000_000L;
-    /** A node that closes waits this long for the last entries. */
+    /** When the node closes, it waits at most this long for the archiver to copy the last entries. */
     private static final long CLOSE_MS = 3_000;
 
     private final int nodeId;
@@ -51,7 +51,8 @@ final class NodeArchive implements Agent, AutoCloseable {
             running = null;
             return;
         }
-        // A follower notices the loss of its leader within two election timeouts, and so does a leader that is cut off.
+        // A follower notices the loss of its leader within two election timeouts. A leader notices the loss of its
+        // majority in the same time.
         final long unnoticedMs = TimeUnit.NANOSECONDS.toMillis(2 * PartSettings.electionTimeoutNs(config));
         final ArchiveConfig settings = new ArchiveConfig(
                 directory.toAbsolutePath(), nodeId, config.get(NodeSetting.ARCHIVE_BYTES), unnoticedMs);
@@ -76,7 +77,7 @@ final class NodeArchive implements Agent, AutoCloseable {
             while (!isClosing) {
                 archiver.doWork();
                 LockSupport.parkNanos(Archiver.INTERVAL_NS);
-                // An interrupt would close each file at once.
+                // Clear the interrupt flag, because Java closes each file that an interrupted thread uses.
                 Thread.interrupted();
             }
             archiver.doWork();
@@ -135,7 +136,10 @@ final class NodeArchive implements Agent, AutoCloseable {
         return gapCount.get();
     }
 
-    /** Copies the last entries. If that takes too long, the thread ends later by itself: it shares no memory or file with the log. */
+    /**
+     * Waits while the archiver copies the last entries. If that takes too long, the archiver's thread ends later by itself. This is safe,
+     * because it shares no memory or file with the log.
+     */
     @Override
     public void close() {
         if (running == null) {

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings of a node: its identity, its peers, its data directory and its limits.
  *
- * <p>They can be read from properties or set with a {@link Builder}. The keys are {@code cluster.id}, {@code node.id}, {@code members},
- * {@code first.members}, {@code advertise}, {@code bind}, {@code data.dir}, {@code archive.dir}, {@code sync.policy},
- * {@code threading.mode}, {@code leader.preferred}, and those of {@link TlsConfig} and {@link NodeSetting}. An unknown key is an error, because a
- * misspelled setting would have no effect.
+ * <p>The settings can be read from properties or set with a {@link Builder}. The keys are {@code cluster.id}, {@code node.id},
+ * {@code members}, {@code first.members}, {@code advertise}, {@code bind}, {@code data.dir}, {@code archive.dir}, {@code sync.policy},
+ * {@code threading.mode}, {@code leader.preferred}, and those of {@link TlsConfig} and {@link NodeSetting}. An unknown key is an error,
+ * because a misspelled setting would otherwise be ignored.
  *
  * <p>Threading: immutable.
  */
@@ -127,7 +127,7 @@ public final class NodeConfig {
         return nodeId;
     }
 
-    /** Returns the members in the settings, including this node. {@link NodeStatus#members} has the current ones. */
+    /** Returns the members in the settings, including this node. {@link NodeStatus#members} has the current members. */
     public List<Member> members() {
         return members;
     }
@@ -191,7 +191,7 @@ public final class NodeConfig {
         return archiveDirectory;
     }
 
-    /** Returns when the log is synced. This decides what survives a power cut. */
+    /** Returns the policy for syncing the log, which decides what survives a power cut. */
     public SyncPolicy syncPolicy() {
         return syncPolicy;
     }
@@ -350,7 +350,7 @@ public final class NodeConfig {
             return this;
         }
 
-        /** Sets the members. They include this node, unless it has an {@linkplain #advertise advertised} address. */
+        /** Sets the members. They must include this node, unless it has an {@linkplain #advertise advertised} address. */
         public Builder members(final Member... all) {
             members.clear();
             members.addAll(Arrays.asList(all));
@@ -399,13 +399,16 @@ public final class NodeConfig {
             return this;
         }
 
-        /** Sets the directory for the archive of the log, which {@link io.balsa.backup.ArchiveBackup} reads. The node does not create it. */
+        /**
+         * Sets the directory for the archive of the log, which {@link io.balsa.backup.ArchiveBackup} reads. The node does not create this
+         * directory.
+         */
         public Builder archiveDirectory(final Path path) {
             archiveDirectory = path;
             return this;
         }
 
-        /** Sets when the log is synced. This decides what survives a power cut. */
+        /** Sets the policy for syncing the log, which decides what survives a power cut. */
         public Builder syncPolicy(final SyncPolicy policy) {
             syncPolicy = policy;
             return this;

@@ -3,7 +3,7 @@ package io.balsa.node;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counters that belong to the node as a whole. Its parts have their own counters.
+ * Counters for the node as a whole. The parts of the node have their own counters.
  *
  * <p>Threading: only the consensus duty cycle writes them, and any thread may read them.
  */
@@ -28,7 +28,7 @@ public final class NodeCounters {
         return roleChanges.getAcquire();
     }
 
-    /** Returns the number of terms in which this node was leader since its start. */
+    /** Returns how often this node has become leader since it started. */
     public long termsLed() {
         return termsLed.getAcquire();
     }

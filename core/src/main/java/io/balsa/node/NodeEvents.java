@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Writes the events of a node to the log, and the most important ones also to the {@linkplain FlightEvents Flight Recorder}. They are rare and
- * never on the commit path.
+ * Writes the events of a node to the event log. The most important events also go to the {@linkplain FlightEvents Flight Recorder}. Events
+ * are rare, and never occur on the commit path.
  */
 final class NodeEvents {
     private NodeEvents() {}
@@ -51,8 +51,8 @@ final class NodeEvents {
     }
 
     /**
-     * Logs that an unfinished write was removed. This is normal after a power cut. But if complete entries were lost with it, the disk
-     * should be checked.
+     * Logs that an unfinished write was removed. This is normal after a power cut. But if the removed part contained complete entries, the
+     * operator should check the disk.
      */
     static void tailCut(final int nodeId, final CutTail cut) {
         log(

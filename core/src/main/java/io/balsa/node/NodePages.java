@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   /metrics   all metrics, for Prometheus
- *   /livez     status 200 while the node runs; otherwise it must be started again
+ *   /livez     status 200 while the node runs; otherwise the node needs a restart
  *   /readyz    status 200 while the node can serve clients: it knows a leader, and its state is up to date
  * </pre>
  *
@@ -74,8 +74,8 @@ final class NodePages {
     }
 
     /**
-     * Returns the longest election timeout. A state counts as up to date if it is no older than this timeout (dissertation, 4.2.1). So if
-     * commits depend on this node, it delays them no more than an election would.
+     * Returns the longest election timeout. A state counts as up to date if it is no older than this timeout (dissertation, 4.2.1). With
+     * this limit, a ready node delays commits no longer than an election would.
      */
     private long longestElectionNs() {
         return 2 * PartSettings.electionTimeoutNs(config);

@@ -54,7 +54,7 @@ final class NodeParts implements AutoCloseable {
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final NodeConfig config;
-    /** The data directory in the form of a status reply. */
+    /** The path of the data directory in UTF-8, for status replies. */
     private final byte[] dataDirectory;
 
     private final NodeStatus status;
@@ -241,7 +241,7 @@ final class NodeParts implements AutoCloseable {
         return metrics;
     }
 
-    /** Closes all parts, newest first. The log is synced first, unless it has failed. */
+    /** Closes all parts, newest first. The log is synced before it is closed, unless it has failed. */
     @Override
     public void close() {
         CloseHelper.closeAll(opened);
@@ -416,7 +416,10 @@ final class NodeParts implements AutoCloseable {
                 environment.clock(), TimeUnit.MICROSECONDS.toNanos(config.get(NodeSetting.IDLE_SPIN_US)), sleep);
     }
 
-    /** Returns whether a peer is connected and has sent its first message, which contains the newest command version that it can apply. */
+    /**
+     * Returns whether a peer is connected and has sent its first message. That message contains the newest command version that the peer
+     * can apply.
+     */
     boolean isConnected(final int peerId) {
         return transport.isConnected(peerId) && reports.hasHeardFrom(peerId);
     }

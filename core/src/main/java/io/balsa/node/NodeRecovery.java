@@ -123,13 +123,13 @@ final class NodeRecovery implements AutoCloseable {
     /**
      * Finds the origin of the log.
      *
-     * @param random returns the number for a new origin, or 0 if only another leader may create one
+     * @param random returns the number for a new origin, or 0 if this node must not create an origin
      */
     LogOrigin openOrigin(final LongSupplier random) {
         return directory.openOrigin(log, random);
     }
 
-    /** Returns the file that stores how much of the log the other members have had. */
+    /** Returns the file that stores the highest log index that each other member has reported. */
     PeerIndexFile peerIndexes() {
         return peerIndexes;
     }
@@ -154,9 +154,9 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Returns the highest index that this node knows to be committed, 0 for none. The stored index is not always usable: the log may have
-     * been damaged, replaced by an older copy, or copied at a different time than the index. The log may then have an uncommitted entry at
-     * this index.
+     * Returns the highest index that this node knows to be committed, 0 for none. The data directory stores the index of the last committed
+     * membership entry, but this index is not always usable. The log may have been damaged, replaced by an older copy, or copied at a
+     * different time than the index. The log may then have an uncommitted entry at this index.
      */
     private long committedIndex(final TermTable terms) {
         if (mustCatchUpTo != 0) {
@@ -170,7 +170,7 @@ final class NodeRecovery implements AutoCloseable {
         return terms.matches(membershipIndex, term) ? membershipIndex : 0;
     }
 
-    /** Passes the indexes of all membership entries to the consumer, in order, if they must still be applied or applied again. */
+    /** Passes the index of each membership entry after the newest snapshot to the consumer, in order. The node must apply these entries. */
     void forEachMembershipEntry(final LongConsumer consumer) {
         if (holdsRecoveredEntries()) {
             log.recoveredEntries().forEachMembershipEntry(index -> {
@@ -200,7 +200,10 @@ final class NodeRecovery implements AutoCloseable {
         }
     }
 
-    /** Removes the mark of a loss when the node again has all entries that it may have acknowledged. The node then votes again. */
+    /**
+     * Removes the mark that {@code noteLoss} has stored, as soon as the node again has all entries that it may have acknowledged. The node
+     * then votes again.
+     */
     void noteVoting(final boolean mayVote) {
         if (mustCatchUpTo > 0 && mayVote) {
             directory.caughtUp();
@@ -230,7 +233,7 @@ final class NodeRecovery implements AutoCloseable {
         return snapshot == null ? 0 : snapshot.head().index();
     }
 
-    /** Returns whether the log still contains the recovered entries. False if it was replaced in the meantime. */
+    /** Returns whether the log still contains the recovered entries. Returns false if a snapshot has replaced the log since it was read. */
     private boolean holdsRecoveredEntries() {
         return log.lastIndex() > log.baseIndex();
     }
@@ -250,7 +253,7 @@ final class NodeRecovery implements AutoCloseable {
         CloseHelper.closeAll(peerIndexes, log, hardState, directory);
     }
 
-    /** A run ends where the next one starts. */
+    /** Fills a term table from runs of entries with the same term. A run ends where the next run starts. */
     private static final class TermRunCollector {
         private final TermTable terms;
         private long firstIndex;

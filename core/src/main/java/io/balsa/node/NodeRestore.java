@@ -20,12 +20,12 @@ import java.util.function.LongConsumer;
  * Creates the data directory of a node from a backup. The directory contains the state and the term of the backup, no vote, and an empty
  * log.
  *
- * <p>The node belongs to a new cluster. Nodes of the old cluster may still run, and each side rejects the other in the handshake. Otherwise
- * the old nodes could replace the restored state, or the restored node could replace newer data of the old cluster.
+ * <p>The node belongs to a new cluster. Nodes of the old cluster may still run, so old and new nodes reject each other in the handshake.
+ * Otherwise the old nodes could replace the restored state, or the restored node could replace newer data of the old cluster.
  *
  * <p>The snapshot is written first. So after a crash, the directory contains the state of the backup or nothing. But several nodes with
- * empty directories could elect a leader, and overwrite the restored data. So create the directories of all nodes before you move them to
- * their final place.
+ * empty directories could elect a leader, and overwrite the restored data. So first create the directories of all nodes in a temporary
+ * place. Then move them to their final place.
  *
  * <p>Threading: stateless; does blocking disk I/O.
  */
@@ -80,7 +80,7 @@ public final class NodeRestore {
     /**
      * Checks that the restored cluster gets a new id.
      *
-     * @throws IllegalArgumentException if the id equals the id in the backup; the message names it
+     * @throws IllegalArgumentException if the id is 0 or equals the id in the backup; the message names both ids
      */
     public static void requireNewCluster(final SnapshotFile backup, final long clusterId) {
         requireNewCluster(backup.head().writer().clusterId(), clusterId);

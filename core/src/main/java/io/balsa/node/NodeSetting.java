@@ -17,21 +17,22 @@ public enum NodeSetting {
     /** Number of ticks between two heartbeats. Must be below {@link #ELECTION_TICKS}. */
     HEARTBEAT_TICKS("heartbeat.ticks", 8, 1, 100_000, "ticks between a leader's heartbeats"),
     /**
-     * Number of this node's zone. Nodes that may be lost together, such as those in one data centre, get the same number. It matters only
-     * while commits need two zones, see {@link io.balsa.consensus.membership.MembershipChange#twoZones}. 0: the node belongs to no zone.
+     * Number of this node's zone. Nodes that may be lost together, such as those in one data centre, get the same number. The zone matters
+     * only while commits need two zones, see {@link io.balsa.consensus.membership.MembershipChange#twoZones}. 0: the node belongs to no
+     * zone.
      */
     ZONE("zone", 0, 0, Integer.MAX_VALUE, "number of the data centre or rack of this node, 0 for none"),
     /**
-     * 1: the node votes and acknowledges entries, but stores no data and never leads. It joins a running cluster, see {@link
-     * io.balsa.consensus.membership.MembershipChange.Operation#ADD_WITNESS}. The setting cannot change later. The node does not use its state
-     * machine, and sends clients to the others.
+     * 1: the node votes and acknowledges entries, but stores no data and never leads. A witness can only be added to a running cluster, see
+     * {@link io.balsa.consensus.membership.MembershipChange.Operation#ADD_WITNESS}. The setting cannot change later. The node does not use
+     * its state machine, and redirects clients to the other nodes.
      */
     WITNESS("witness", 0, 0, 1, "1 for a node that votes but stores no data"),
     /** Log segments are created with this length. */
     SEGMENT_BYTES("segment.bytes", 64 << 20, 64 << 10, 1 << 30, "bytes per log segment"),
     /**
-     * Buffer for entries that are not written yet. It should have space for all entries that arrive during a sync, and must have space for
-     * two commands.
+     * Buffer for entries that are not written yet. It must have space for two commands of maximum length. It should have space for all
+     * entries that arrive during a sync.
      */
     APPEND_BUFFER_BYTES("append.buffer.bytes", 4 << 20, 64 << 10, 256 << 20, "bytes of entries not yet written"),
     /** Maximum length of a command or query. */
@@ -40,9 +41,9 @@ public enum NodeSetting {
      * Maximum length of a response. For responses to commands, all nodes use the leader's value, see the package {@code io.balsa.apply}.
      */
     MAX_RESPONSE_BYTES("max.response.bytes", 64 << 10, 16, 8 << 20, "bytes in a response"),
-    /** Size of the buffer for requests, a power of two. One command may use an eighth of it. */
+    /** Size of the buffer for requests: a power of two, and at least 16 times the maximum length of a command. */
     INGRESS_RING_BYTES("ingress.ring.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes of the ring before consensus"),
-    /** Size of the buffer for responses, a power of two. One response may use an eighth of it. */
+    /** Size of the buffer for responses: a power of two, and at least 16 times the maximum length of a response. */
     EGRESS_RING_BYTES("egress.ring.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes of the ring before the gateway"),
     /** Buffer for queries that wait to be executed. */
     READ_QUEUE_BYTES("read.queue.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes of queries that wait to be executed"),
@@ -59,8 +60,8 @@ public enum NodeSetting {
      */
     SESSION_REPLY_BYTES("session.reply.bytes", 256 << 20, 64 << 10, 1L << 40, "bytes of stored replies"),
     /**
-     * Time in microseconds that an idle thread spins before it sleeps. Spinning avoids wake-ups, but uses a core per thread. If it is at
-     * least the length of a tick, the duty cycle never sleeps.
+     * Time in microseconds that an idle thread spins before it sleeps. Spinning avoids wake-ups, but uses a core per thread. If this time
+     * is at least the length of a tick, the duty cycle never sleeps.
      */
     IDLE_SPIN_US("idle.spin.us", 0, 0, 1_000_000, "microseconds without work before a thread sleeps"),
     /** Maximum number of log syncs at the same time, in {@link ThreadingMode#SHARED}. */
@@ -69,7 +70,7 @@ public enum NodeSetting {
     MAX_CONNECTIONS("connection.max", 256, 1, 65_000, "client connections"),
     /** Size of one buffer of a client connection. Answers that the client has not read yet can fill several buffers. */
     CONNECTION_BUFFER_BYTES("connection.buffer.bytes", 256 << 10, 4 << 10, 64 << 20, "bytes per client buffer"),
-    /** A connection without any data for this time is closed. Clients send pings more often. */
+    /** The node closes a connection on which no data has arrived for this time. Idle clients send pings at shorter intervals. */
     CLIENT_IDLE_MS("connection.idle.ms", 60_000, 1_000, 86_400_000, "milliseconds a client may be silent"),
     /**
      * Maximum length of the entries in an append message. The value is capped at a quarter of {@link #SEGMENT_BYTES}, or at
@@ -90,9 +91,9 @@ public enum NodeSetting {
     /** Number of applied entries between two snapshots. 0: the node takes no snapshots and keeps the whole log. */
     SNAPSHOT_ENTRIES("snapshot.entries", 1_000_000, 0, Long.MAX_VALUE / 2, "entries applied between snapshots"),
     /**
-     * Size of the log at which a snapshot is taken, even if {@link #SNAPSHOT_ENTRIES} is not reached. With large entries, the log stays
-     * shorter and the node restarts faster. The length is counted in whole segments. If the last snapshot is larger than this value, the
-     * limit is the size of that snapshot.
+     * Size of the log at which a snapshot is taken, even if {@link #SNAPSHOT_ENTRIES} is not reached. This limit keeps the log short if
+     * entries are large, so the node restarts faster. The size is counted in whole segments. If the last snapshot is larger than this
+     * value, the limit is the size of that snapshot.
      */
     SNAPSHOT_LOG_BYTES(
             "snapshot.log.bytes",
@@ -101,14 +102,14 @@ public enum NodeSetting {
             1L << 50,
             "bytes of log between snapshots, or as many as the last one has"),
     /**
-     * Number of entries that the log keeps even though all its snapshots cover them. A follower that misses more entries may get a snapshot
-     * instead.
+     * Number of entries that the log keeps although all snapshots of the node already contain their effect. A follower that misses more
+     * entries may get a snapshot instead.
      */
     LOG_TAIL_ENTRIES("log.tail.entries", 100_000, 0, Long.MAX_VALUE / 2, "entries to keep that all snapshots contain"),
     /**
-     * Number of snapshots to keep, including the newest one. The log after the oldest one is kept, too. If the newest snapshot is damaged,
-     * the node starts from the previous one. An interrupted transfer can continue although a newer snapshot exists. With 1, the log is
-     * shorter, but a node with a damaged snapshot must be replaced.
+     * Number of snapshots to keep, including the newest one. The log entries after the oldest snapshot are kept, too. If the newest
+     * snapshot is damaged, the node starts from the previous one. An interrupted transfer of an older snapshot can also continue. With the
+     * value 1, the log is shorter, but a node with a damaged snapshot must be replaced.
      */
     SNAPSHOT_RETAINED("snapshot.retained", 2, 1, 1_000, "snapshots to keep, with the log after the oldest one"),
     /** Length of the parts in which snapshots are checked, requested and sent. */
@@ -118,12 +119,12 @@ public enum NodeSetting {
             "snapshot.write.bytes.per.second", 64 << 20, 1 << 20, 1L << 40, "bytes per second for writing snapshots"),
     /** 1: a node that needs a snapshot asks other followers first, to reduce the load on the leader. */
     SNAPSHOT_FROM_FOLLOWERS("snapshot.from.followers", 0, 0, 1, "1 to ask followers for snapshots first"),
-    /** Total bandwidth for all nodes that receive snapshots. */
+    /** Maximum speed for sending snapshots, in bytes per second. All receivers share this limit. */
     SNAPSHOT_SEND_BYTES(
             "snapshot.send.bytes.per.second", 64 << 20, 1 << 20, 1L << 40, "bytes per second for sending snapshots"),
     /**
-     * Maximum size of the archive in bytes, which limits how far back it reaches; see {@link NodeConfig#archiveDirectory}. The node deletes
-     * the oldest files.
+     * Maximum size of the archive in bytes; see {@link NodeConfig#archiveDirectory}. Above this size, the node deletes the oldest files. So
+     * the size limits how much history the archive has.
      */
     ARCHIVE_BYTES("archive.bytes", 16L << 30, 1 << 20, 1L << 50, "bytes to keep in archive.dir"),
     /**
@@ -132,8 +133,9 @@ public enum NodeSetting {
      */
     SYNC_STALL_MS("sync.stall.ms", 5_000, 0, 3_600_000, "milliseconds in one sync after which a leader steps down"),
     /**
-     * The nodes compare their states at multiples of this number: at each one if the state machine has a {@link StateMachine#quickHash}, and
-     * less often with a slow {@link StateMachine#stateHash}. It should be the same on all nodes. 0: never.
+     * The nodes compare their states at log indexes that are multiples of this number. With a {@link StateMachine#quickHash}, they compare
+     * at every multiple. With a slow {@link StateMachine#stateHash}, they compare less often. The setting should be the same on all nodes.
+     * 0: never.
      */
     STATE_COMPARE_ENTRIES(
             "state.compare.entries",
@@ -142,8 +144,8 @@ public enum NodeSetting {
             Long.MAX_VALUE / 2,
             "entries applied between comparisons of the members' states, 0 for none"),
     /**
-     * Longest time for which {@link StateMachine#stateHash} may stop the node, in milliseconds. A node with a slower one does not compare its
-     * state. 0: the node uses only {@link StateMachine#quickHash}.
+     * Longest time for which {@link StateMachine#stateHash} may block the node, in milliseconds. If the hash takes longer, the node does
+     * not compare its state. 0: the node uses only {@link StateMachine#quickHash}.
      */
     STATE_COMPARE_PAUSE_MS(
             "state.compare.pause.ms",
@@ -151,7 +153,7 @@ public enum NodeSetting {
             0,
             60_000,
             "milliseconds that a hash of the whole state may take, 0 for no such hash"),
-    /** Maximum number of log segments that are mapped into memory. This limits the address space of the log. */
+    /** Maximum number of log segments that are mapped into memory. This limits the virtual memory that the log uses. */
     MAPPED_SEGMENTS("log.mapped.segments", 64, 4, 1 << 16, "log segments mapped at a time"),
     /**
      * Newest version of the peer protocol that the node uses. With an older version, the node behaves like an older release toward the
@@ -164,9 +166,9 @@ public enum NodeSetting {
             ProtocolVersions.SPOKEN.newest(),
             "newest version of the peer protocol to use, 0 for the newest one"),
     /**
-     * Newest command version that this node accepts. The cluster activates no version above the lowest value that any node has for this
-     * setting, see {@link StateMachine#commandVersion}. So all nodes can still return to an older build. The setting does not affect a
-     * version that is already active.
+     * Newest command version that this node accepts. The cluster activates a version only if this setting allows it on every node, see
+     * {@link StateMachine#commandVersion}. So all nodes can still return to an older build. The setting does not affect a version that is
+     * already active.
      */
     MAX_COMMAND_VERSION(
             "max.command.version",
@@ -174,13 +176,13 @@ public enum NodeSetting {
             0,
             StateMachine.MAX_COMMAND_VERSION,
             "newest command version to activate"),
-    /** Length of the queue for a slow peer. It grows for a single longer message. */
+    /** Size of the send queue for each peer. The queue grows if a single message is longer. */
     PEER_QUEUE_BYTES("peer.queue.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes queued per peer"),
-    /** Length of the receive buffer for a peer. It grows for a single longer message. */
+    /** Size of the receive buffer for each peer. The buffer grows if a single message is longer. */
     PEER_RECEIVE_BYTES("peer.receive.bytes", 1 << 20, 64 << 10, 1 << 30, "bytes of a peer's receive buffer"),
-    /** 0: a node that accepts connections without TLS from other machines logs a warning at its start. */
+    /** 0: the node logs a warning at its start if other machines can connect to it without TLS. 1: no warning. */
     NETWORK_TRUSTED("network.trusted", 0, 0, 1, "1 if everyone who can reach the ports may have full access"),
-    /** HTTP port for metrics and health checks, 0 for none. The node listens on the same address as the client port. */
+    /** HTTP port for metrics and health checks, 0 for none. This port uses the same network address as the client port. */
     MONITORING_PORT("monitoring.port", 0, 0, 65_535, "port for Prometheus and health checks, 0 for none"),
     /**
      * Number of samples of stage times to keep, 0 for none. The newest samples are in the file {@link StageFile#NAME} of the data
@@ -220,7 +222,7 @@ public enum NodeSetting {
     }
 
     /**
-     * Returns the value that a node with these properties has.
+     * Returns the value of this setting in the properties, or the default if they do not contain it.
      *
      * @throws IllegalArgumentException if the value is invalid
      */
@@ -266,7 +268,7 @@ public enum NodeSetting {
         return value;
     }
 
-    /** Returns whether a user could read the suffix {@code m} as minutes. In Balsa, the suffix means a power of 1024. */
+    /** Returns whether a user could read the suffix {@code m} as minutes. In Balsa, this suffix multiplies by 1024 * 1024. */
     private boolean isAmbiguous(final int shift) {
         return shift == 20 && (key.endsWith(".ms") || key.endsWith(".us"));
     }

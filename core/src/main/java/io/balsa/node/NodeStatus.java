@@ -24,7 +24,7 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The visible state of a node: its leader, its log, its progress and its costs.
+ * The visible state of a node: its leader, its log, its progress and the resources that it uses.
  *
  * <p>Threading: the consensus duty cycle publishes the values after each cycle, and any thread may read them. Each value is current, but
  * two values may be from different cycles.
@@ -117,7 +117,7 @@ public final class NodeStatus {
         return stateAge.provenNs(clock.nanoTime());
     }
 
-    /** Returns whether the node has caught up since its start, and {@link #stateAgeNs} is within the given limit. */
+    /** Returns whether the node has caught up at least once since its start, and {@link #stateAgeNs} is within the given limit. */
     boolean isUpToDate(final long limitNs) {
         return stateAge.isWithin(limitNs, clock.nanoTime());
     }
@@ -147,7 +147,7 @@ public final class NodeStatus {
         return slowSyncs.getAcquire();
     }
 
-    /** Returns the total duration of these slow syncs in nanoseconds. */
+    /** Returns the total duration of the syncs that took longer than 10 ms, in nanoseconds. */
     public long slowSyncNs() {
         return slowSyncNs.getAcquire();
     }
@@ -193,7 +193,7 @@ public final class NodeStatus {
         return PROCESS.getProcessCpuTime();
     }
 
-    /** Returns the number of heap bytes that the threads of the agents have allocated. */
+    /** Returns the number of heap bytes that the node's own threads have allocated. */
     public long allocatedBytes() {
         long bytes = 0;
         for (final long threadId : agentThreadIds) {

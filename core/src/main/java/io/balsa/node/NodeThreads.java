@@ -3,8 +3,8 @@ package io.balsa.node;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Creates the threads of a node, and waits for them. An interrupt does not end such a wait. The work also runs with the interrupt flag
- * cleared, because Java closes a file if an interrupted thread uses it.
+ * Creates the threads of a node, and waits for them. An interrupt does not end such a wait. This class can also run work with the interrupt
+ * flag cleared, because Java closes a file if an interrupted thread uses it.
  *
  * <p>Threading: any thread.
  */
@@ -37,7 +37,7 @@ final class NodeThreads {
         restoreInterrupt(interrupted);
     }
 
-    /** Runs work as if the caller were not interrupted. It stays interrupted after that. */
+    /** Runs work with the caller's interrupt flag cleared, and restores the flag afterwards. */
     static void runUninterrupted(final Runnable work) {
         final boolean interrupted = Thread.interrupted();
         try {

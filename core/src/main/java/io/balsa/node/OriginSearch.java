@@ -12,11 +12,12 @@ import io.balsa.network.PeerOrigins;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Finds the origin of the log if this node has not seen the first entries. This happens if a snapshot replaced them, or if an older release
- * deleted them. Also writes an origin later if the leader had no disk space for it at the start of its term.
+ * Finds the origin of the log: the random number in its first entry that identifies the log. This node may never have seen that entry,
+ * because a snapshot replaced it, or an older release deleted it. This class also writes the origin later, if the leader had no disk space
+ * for it at the start of its term.
  *
  * <p>A follower gets the origin from its leader, and a leader gets it from any member. If all members report that they know no origin, the
- * cluster is older than this feature, and the leader writes a new one.
+ * cluster was created by a release without origins. The leader then writes a new origin.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -45,7 +46,7 @@ final class OriginSearch {
         this.mayBegin = mayBegin;
     }
 
-    /** Searches again. Called once per tick. */
+    /** Looks for the origin if it is not known yet. Called once per tick. */
     void tick() {
         if (own.get().isKnown()) {
             return;

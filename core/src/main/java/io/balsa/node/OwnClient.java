@@ -6,8 +6,8 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client that {@link RaftNode#submit} and {@link RaftNode#query} use. It is created at the first request, because most nodes never need
- * it, and is closed with the node.
+ * The client that {@link RaftNode#submit} and {@link RaftNode#query} use. Most nodes never need this client, so it is created at the first
+ * request. It is closed with the node.
  *
  * <p>Threading: any thread.
  */

@@ -25,7 +25,10 @@ final class PartSettings {
         return Math.min(MOST_INITIAL_REPLY_BYTES, commands * SessionTable.SHORT_REPLY_BYTES);
     }
 
-    /** Returns the versions of the peer protocol. With an older one in the settings, the node behaves like the release with that protocol. */
+    /**
+     * Returns the versions of the peer protocol that the node uses. If the settings name an older version, the node behaves like the
+     * release with that protocol.
+     */
     static ProtocolVersions versions(final NodeConfig config) {
         return ProtocolVersions.upTo(config.getInt(NodeSetting.PEER_VERSION));
     }
@@ -43,14 +46,14 @@ final class PartSettings {
                 : 0;
     }
 
-    /** Returns the shortest time without a leader before a node starts an election. The longest is twice that. */
+    /** Returns the shortest time without a leader before a node starts an election. The longest time is twice as long. */
     static long electionTimeoutNs(final NodeConfig config) {
         return TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.ELECTION_TICKS) * config.get(NodeSetting.TICK_MS));
     }
 
     /**
-     * Returns the minimum room that a log needs if it cannot grow, in bytes. With less room, the log counts as full, and the node compacts
-     * it. The longest command always fits, with its headers and the entry that sets the clock.
+     * Returns the minimum free room in a log that cannot grow, in bytes. With less room, the log counts as full, and the node compacts it.
+     * This room is enough for the longest command, with its headers and the entry that sets the clock.
      */
     static int leastRoomBytes(final NodeConfig config) {
         final int headersBytes = EntryFrame.MAX_PAYLOAD_LENGTH - EntryFrame.MAX_COMMAND_LENGTH;

@@ -4,8 +4,8 @@ import io.balsa.consensus.Raft;
 import io.balsa.network.Transport;
 
 /**
- * Keeps the connections to the other members, and exchanges what they must know besides the messages of the consensus core. Each member reports
- * how much of the log it has had, and the origin of its log. It also sends its command version, its zone, hashes of its state, and addresses.
+ * Keeps the connections to the other members, and exchanges all information that is not part of the consensus messages. Each member reports
+ * the highest index and the origin of its log. It also sends its command version, its zone, hashes of its state, and addresses.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -35,7 +35,7 @@ final class PeerExchange {
         this.addresses = addresses;
     }
 
-    /** Opens and closes connections, and sends what waits for them. */
+    /** Opens and closes connections, and sends the queued messages. */
     int doWork(final long nowNs) {
         return transport.doWork(nowNs);
     }

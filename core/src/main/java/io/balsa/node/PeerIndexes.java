@@ -10,8 +10,9 @@ import org.agrona.concurrent.Agent;
 /**
  * Stores the highest log index that each other member has reported, also across restarts.
  *
- * <p>If the disk of a node was replaced by an older state or emptied, the node cannot detect this by itself. With its vote, it could elect a
- * leader that lacks entries which the node had acknowledged. So the other members inform it, see {@link PeerReports}.
+ * <p>If the disk of a node was replaced by an older state or emptied, the node cannot detect this by itself. The node could then vote for a
+ * leader that lacks entries which the node had acknowledged. So the other members tell the node which index it once had, see
+ * {@link PeerReports}.
  *
  * <p>Threading: the consensus duty cycle. {@link #doWork} writes the file and runs on the thread for disk work.
  */
@@ -103,7 +104,8 @@ final class PeerIndexes implements Agent {
     }
 
     /**
-     * Writes a value. If this fails, for example because of a full disk, the value is kept in memory, and the next value is written again.
+     * Writes a value. The write may fail, for example because of a full disk. The value then stays only in memory, and the next attempt
+     * comes with the next higher value.
      */
     private void write(final HeldIndex peer, final long index) {
         try {

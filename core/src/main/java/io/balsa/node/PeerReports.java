@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>the zone of the sender, see {@link Zones}
  *   <li>how much of the log the sender has, which the receiver stores in its {@link PeerIndexes}
- *   <li>how much of the log the receiver once had, so that the receiver can detect a loss before any node asks for its vote:
+ *   <li>how much of the log the receiver once had. The receiver can then detect lost entries before any node asks for its vote:
  *       {@link Raft#onRecalled}
- *   <li>the newest command version that the sender can apply, see {@link CommandVersions}, or that it is a witness
+ *   <li>the newest command version that the sender can apply, see {@link CommandVersions}; a witness sends a special value instead
  * </ul>
  *
- * <p>If its log has grown, a node repeats its report, at most once per minimum election timeout. Zone and command version are not stored,
- * because the member may return with other settings or another build.
+ * <p>If its log has grown, a node repeats its report, at most once per minimum election timeout. The receiver does not store the zone and
+ * the command version on disk. The sender may restart with other settings or another build.
  *
  * <p>Threading: the consensus duty cycle.
  */
 final class PeerReports implements IndexReportHandler {
-    /** Value for a connected peer that was not informed yet. */
+    /** Value of {@code toldIndex} while a connected peer has not been sent a report. */
     private static final long UNTOLD = -1;
     /** Command version of a connected peer that has not reported one yet. */
     private static final int UNHEARD = -1;
@@ -52,7 +52,7 @@ final class PeerReports implements IndexReportHandler {
     private final int ticksBetween;
     /**
      * Whether this node reports how much of the log it has. A node that does not wait for syncs may lose entries in a power cut, so it
-     * reports nothing.
+     * always reports 0.
      */
     private final boolean promises;
 
@@ -80,7 +80,7 @@ final class PeerReports implements IndexReportHandler {
         promises = config.syncPolicy() != SyncPolicy.NEVER;
     }
 
-    /** Sets the connection to the other nodes. Called before the first duty cycle. */
+    /** Sets the publisher for messages to the other nodes. Called before the first duty cycle. */
     void connect(final PeerPublisher newPeers) {
         peers = newPeers;
         newPeers.withholdPayloadsFrom(this::isWitness);
@@ -160,8 +160,8 @@ final class PeerReports implements IndexReportHandler {
     }
 
     /**
-     * Stores the reported index, but only if the peer has the same log. A node without a log may hear about another log that it will never
-     * get. The index in that log has no meaning here.
+     * Stores the reported index, but only if the peer has the same log. If this node has no log yet, a peer may report an index of a log
+     * that this node will never get. Such an index has no meaning for this node.
      */
     private void remember(final Peer peer) {
         if (peer.heardIndex > peer.held.get() && origins.isSame(peer.nodeId)) {

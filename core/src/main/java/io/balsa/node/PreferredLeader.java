@@ -10,14 +10,17 @@ import java.util.stream.IntStream;
 /**
  * Transfers leadership to the voter with the highest priority that is ready for it; see {@link NodeConfig#preferredLeaders}.
  *
- * <p>Elections do not depend on priorities, so priorities cannot leave a cluster without a leader. With {@link
- * io.balsa.consensus.RaftConfig#priority}, a voter that reaches no majority could block the only candidate that does.
+ * <p>Elections do not depend on priorities, so priorities cannot leave a cluster without a leader. This class does not use
+ * {@link io.balsa.consensus.RaftConfig#priority}. With that option, a voter that cannot reach a majority could block the only candidate
+ * that can.
  *
- * <p>A node is ready when it has been connected for some time, and is up to date. Short delays do not matter, because under load there are
- * always some. Followers count this time, too. So after a failure, the elected leader can hand over almost at once.
+ * <p>A node is ready when it has been connected for some time, and is up to date. It may be slightly behind, because under load every
+ * follower is. Followers also measure how long the preferred nodes have been connected. So after a failure, the newly elected leader can
+ * transfer leadership almost at once.
  *
- * <p>If a node soon loses the leadership again, for example because of its disk, it waits longer for the next attempt. So a faulty node
- * cannot disturb the cluster for long. The same holds for nodes with contradicting settings.
+ * <p>A preferred node may soon lose the leadership again, for example because of its disk. The leader then waits longer before the next
+ * transfer to that node. So a faulty node cannot disturb the cluster for long. Nodes whose lists of preferred leaders contradict each other
+ * cannot either.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -70,7 +73,7 @@ final class PreferredLeader {
         lastCommitIndex = raft.commitIndex();
     }
 
-    /** Returns whether this node has been leader for so long that all running followers have answered. */
+    /** Returns whether this node has been leader long enough to have an answer from each running follower. */
     private boolean knowsFollowers() {
         return ownTicks > electionTicks;
     }
@@ -88,7 +91,10 @@ final class PreferredLeader {
             this.nodeId = nodeId;
         }
 
-        /** Forgets earlier failures. A leader whose disk is blocked or full may seem to be healthy for some time. */
+        /**
+         * Resets the waiting time after the node has led for long enough. A short time proves nothing, because a leader with a blocked or
+         * full disk may seem healthy at first.
+         */
         void judgeLastTransfer(final boolean isLedWell) {
             ledTicks = isLedWell ? ledTicks + 1 : 0;
             if (ledTicks >= Math.max(waitTicks, 2L * stallTicks)) {
@@ -104,7 +110,7 @@ final class PreferredLeader {
             }
         }
 
-        /** Returns whether the node could take over at once. During a transfer, the leader accepts no commands. */
+        /** Returns whether the node could take over at once. A transfer must be short, because the leader accepts no commands during it. */
         boolean isReady(final Raft raft) {
             return knowsFollowers()
                     && steadyTicks >= waitTicks

@@ -4,8 +4,8 @@ import io.balsa.monitoring.TimeHistogram;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Measures how long entries wait for their commit, and then until they are applied. The measurement is always on. It costs two clock reads
- * and a few stores in each duty cycle that commits something.
+ * Measures two times: how long entries wait for their commit, and how long committed entries wait to be applied. The measurement is always
+ * on. It costs two clock reads and a few memory writes in each duty cycle that commits something.
  *
  * <p>The time until the commit is measured on the leader, for each entry. All entries of a duty cycle are one batch, with one start time.
  * If there are more batches in progress than slots, several batches share the last slot.
@@ -25,7 +25,7 @@ final class ProgressTimes {
     private final long[] receivedNs = new long[SLOTS];
     private int firstBatch;
     private int batchCount;
-    /** Last entry whose time until the commit is recorded. */
+    /** Index of the last entry whose commit time was recorded. */
     private long recordedIndex;
 
     /** Committed entry for which {@link #onApplied} waits, 0 for none. */

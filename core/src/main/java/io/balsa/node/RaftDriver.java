@@ -23,8 +23,8 @@ final class RaftDriver {
     }
 
     /**
-     * Handles a tick. A leader also counts the ticks that it missed, up to the next heartbeat. Otherwise, its heartbeats would be late when
-     * cycles are long, or after a pause.
+     * Handles a tick. A leader also catches up on the ticks that it missed, but at most one heartbeat interval. Otherwise, its heartbeats
+     * would be late when cycles are long, or after a pause.
      */
     void tick(final long nowNs, final long missedTicks) {
         raft.onClock(nowNs);
@@ -39,9 +39,10 @@ final class RaftDriver {
      * Executes the outputs of the core, and returns the amount of work. Two steps come first:
      *
      * <ul>
-     *   <li>Listeners learn that this node may lose leadership, because a message may help to elect another node.
-     *   <li>If this node may vote again, the mark that it has lost entries is removed. The leader may learn from a message that this node
-     *       has all entries. The cluster may then need its vote, even after a crash.
+     *   <li>If this node may lose leadership, the listeners are notified. This comes first because an outgoing message may help to elect
+     *       another node.
+     *   <li>If this node may vote again, the mark of lost entries is removed from its disk. This comes first because an outgoing message
+     *       may tell the leader that this node has all entries. The cluster may then need this node's vote, even after a crash.
      * </ul>
      */
     int drain(final long nowNs) {

@@ -45,7 +45,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     private static final int SNAPSHOT_TIMEOUT_MS = 5_000;
     /** Time until the next attempt to start a thread. */
     private static final long RETRY_NS = 100_000_000L;
-    /** For threads that must never be interrupted, because this would close the file that they write or sync. */
+    /** For threads that must never be interrupted, because an interrupt would close the file that they write or sync. */
     private static final int NO_TIMEOUT = 0;
 
     private final NodeConfig config;
@@ -60,7 +60,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     private final @Nullable InvokedAgents invokedAgents;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-    /** Whether a thread is closing the node. That thread then reports when the node has stopped. */
+    /** Whether a thread is closing the node. If so, that thread signals the stop to {@code awaitStop}. */
     private volatile boolean closing;
 
     private volatile boolean closed;
@@ -103,8 +103,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * @param stateMachine a new, empty state machine; the node applies all committed entries to it. The node closes it, even if the start
      *     fails
      * @throws IllegalArgumentException if another node uses the state machine, or has used it before
-     * @throws RuntimeException if the node cannot start, for example because the directory belongs to another node, is locked or damaged,
-     *     or because a port is in use; the message says what to do
+     * @throws RuntimeException if the node cannot start; the message says what to do. For example, a port is in use, or the directory is
+     *     locked, is damaged or belongs to another node
      */
     public static RaftNode launch(
             final NodeConfig config, final StateMachine stateMachine, final FatalErrorPolicy fatalErrors) {
@@ -173,8 +173,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * Sends a command to the cluster, which commits and applies it exactly once. Any node may be the leader. The command passes the same
      * checks as a command from any other client, but reaches this node through memory.
      *
-     * <p>The future completes like that of {@link io.balsa.client.BalsaClient#commandAsync}, on one thread that all such requests to this
-     * node share. A {@linkplain io.balsa.client.BalsaClient#of separate client} has its own thread and also offers blocking calls.
+     * <p>The future completes like that of {@link io.balsa.client.BalsaClient#commandAsync}, on one thread that all commands and queries of
+     * this object share. A {@linkplain io.balsa.client.BalsaClient#of separate client} has its own thread and also offers blocking calls.
      *
      * <p>Do not call this method from the state machine. Every node applies every command, also after a restart, so the new command would
      * be submitted many times.
@@ -193,7 +193,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
 
     /**
      * Like {@link #query(byte[])}, but the caller chooses how fresh the answer must be. This node itself answers local queries, even if it
-     * is not the leader or there is none. They see at least {@link #appliedIndex}.
+     * is not the leader or there is none. These queries see all entries up to {@link #appliedIndex}.
      */
     public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
         return ownClient.get().queryAsync(query, mode);
@@ -272,8 +272,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * and the same {@link NodeConfig#firstMembers} as the others. {@link io.balsa.client.ClusterChange#join} provides its id and settings.
      *
      * <p>When the future is complete, a majority of the new voters knows that the change is committed. Nodes that are no longer voters may
-     * then be closed, including this one. The others will have a leader as long as a majority of them runs. This is possible because each
-     * new voter that a majority needs has the whole log by then.
+     * then be closed, including this one. The others will have a leader as long as a majority of them runs. The new voters that this
+     * majority needs already have the whole log.
      *
      * <p>A new voter is a learner until it has the whole log. The change is rejected if the node is not connected for an election timeout,
      * or stores nothing for several election timeouts. The node may then stay a learner.
@@ -281,8 +281,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * <p>The removal of a voter is rejected if the remaining connected voters would not be a majority. A node that lost its disk does
      * not count until it has the log again. The request waits some seconds for such a node.
      *
-     * @return completes on the thread of the duty cycle, with the membership after it has taken effect. If the leader ends a joint
-     *     membership by itself, the future completes after that. On failure, completes with a {@link ChangeException}
+     * @return completes on the thread of the duty cycle, with the new membership, after the change has taken effect. If the leader ends a
+     *     joint membership by itself, the future completes after that. On failure, completes with a {@link ChangeException}
      * @throws IllegalArgumentException if this node has no address for a new node. A voter that no
      *     member can reach could block all commits, even its own removal
      */
@@ -317,8 +317,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * Closes the node. Open requests of {@link #submit} and {@link #query} fail. If the node is the leader, it first transfers leadership.
      * It then stops the agents, makes the log durable, and closes ports and files. Further calls have no effect.
      *
-     * <p>The method returns after all this is done. But if one of the node's own threads calls it, from a future or the state machine, it
-     * returns at once: that thread must end first. Use {@link #awaitStop} to wait in this case.
+     * <p>The method returns after all this is done. But it returns at once on one of the node's own threads, because that thread must end
+     * first. This can happen in the state machine, or in a callback of a future. Use {@link #awaitStop} to wait in this case.
      *
      * <p>The method waits for the current call of the state machine and the current sync, even if they take long. If the caller is
      * interrupted, it still waits, and its thread stays interrupted.
@@ -339,8 +339,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
                     .start();
             return;
         }
-        // The client is closed here, so that code which runs after one of its futures may close the node. The client
-        // does not wait for its own thread.
+        // Close the client on the caller's thread, because the caller may be a callback on the client's own thread. The
+        // client then does not wait for that thread to end.
         ownClient.close();
         final AtomicReference<@Nullable Throwable> error = new AtomicReference<>();
         final Thread closer = newCloser(this::closeAndTell);
@@ -425,8 +425,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Starts the thread that calls the policy. A separate thread avoids a deadlock: if the policy ends the process, a shutdown hook closes
-     * the node and waits for the node's threads.
+     * Starts the thread that calls the policy. A separate thread avoids a deadlock. The policy may end the process, and a shutdown hook
+     * then closes the node and waits for the node's threads.
      */
     private void tellFailureOnAnotherThread() {
         boolean isStarted = false;
@@ -461,7 +461,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         }
     }
 
-    /** If the node is closed, a snapshot that takes long is cancelled. This is not an error. */
+    /** Closing the node cancels a snapshot that takes too long. The resulting exception is not an error. */
     private void onSnapshotError(final Throwable error) {
         if (!closed) {
             onError(error);
@@ -469,8 +469,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Handles the failure of an agent. Called on the thread of the agent, which then ends, or by the caller that runs an agent without a
-     * thread.
+     * Handles the failure of an agent. Called on the agent's thread, which then ends. In {@code INVOKER} mode, called on the thread that
+     * runs the node.
      */
     private void onError(final Throwable error) {
         final Throwable reason =

@@ -10,8 +10,8 @@ import io.balsa.network.TermStamps;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Stores the data of the consensus core: term and vote, the entries that it creates itself, and the mark of lost entries. {@link DiskWork}
- * starts the requested syncs, and reports their end to the core.
+ * Stores the data of the consensus core: term and vote, the entries that the core creates itself, and the mark of lost entries.
+ * {@link DiskWork} starts the requested syncs, and reports their end to the core.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -43,7 +43,10 @@ final class RaftStorage {
         sync.request(sequence);
     }
 
-    /** Appends the first entry of a term, which contains the origin of a new log, or else the stamps. */
+    /**
+     * Appends the first entry of a term. In a new log, this entry contains the origin of the log. Otherwise it contains the random stamps
+     * with which {@code TermStamps} detects a term with two leaders.
+     */
     void appendTermStart(final long index, final long term) {
         // If the disks of the other nodes are full, they accept this entry only without an origin. OriginSearch then
         // writes the origin later.

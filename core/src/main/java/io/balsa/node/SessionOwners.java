@@ -21,7 +21,7 @@ final class SessionOwners implements SessionGuard {
     private final LogStore log;
     private final CommandVersions versions;
     private final NanoClock clock;
-    /** A leader that is cut off steps down within this time. */
+    /** A leader that cannot reach a majority steps down within this time. */
     private final long stepDownNs;
     /** The highest unknown session id that a client has used. The next field has the time of its first use. */
     private long unknownId;
@@ -58,13 +58,16 @@ final class SessionOwners implements SessionGuard {
         apply.users().useConnections(port::userOf);
     }
 
-    /** {@inheritDoc} While plain connections are accepted, a client without a user may come back with a certificate. */
+    /**
+     * {@inheritDoc} If TLS is not required, the session of a client without a user gets no owner. That client may later reconnect with a
+     * certificate.
+     */
     @Override
     public @Nullable String ownerFor(final String user) {
         return user.isEmpty() && tls != TlsMode.REQUIRED ? null : user;
     }
 
-    /** {@inheritDoc} Otherwise, the first clients of a new cluster would have no user for as long as they run. */
+    /** {@inheritDoc} Without this wait, the sessions of a new cluster's first clients would never get an owner. */
     @Override
     public boolean canOpenOwned() {
         return !users.areKnown() || (!apply.isAwaitingRestore() && (users.areActive() || versions.isSettled()));
@@ -86,9 +89,9 @@ final class SessionOwners implements SessionGuard {
     }
 
     /**
-     * Returns whether a session id after the end of the log must be rejected. The client may have guessed the id, and another user may soon
-     * get a session with it. But the id may also come from a newer leader, and that session must not end. So the id is rejected only if
-     * this node stays leader for some time.
+     * Returns whether to reject a session id that is above the last log index. A session id is the index of the entry that opened the
+     * session. The client may have guessed the id, and another user may soon get a session with it. But a newer leader may also have opened
+     * the session, and then the session must not end. So the id is rejected only if this node stays leader for some time.
      */
     private boolean isGuess(final long sessionId) {
         final long nowNs = clock.nanoTime();

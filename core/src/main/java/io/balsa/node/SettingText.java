@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /** Reads the values of settings. A bad value causes an {@link IllegalArgumentException} that names the key. */
 final class SettingText {
     /**
-     * Matches quotes, a home directory, a URL, a drive of Windows, a variable, and a comment after the value. Also matches invisible characters,
-     * which come from a backslash or from a web page.
+     * Matches quotes, a home directory, a URL, a Windows drive letter, a variable, and a comment after the value. Also matches invisible
+     * characters, which come from a backslash escape or from text that was copied from a web page.
      */
     private static final Pattern FOR_A_SHELL =
             Pattern.compile("^[\"'~\\u201E\\p{Pi}]|^(file|[A-Za-z]):|\\$[{(A-Za-z]|^%\\w+%|\\s#|[\\p{Cc}\\u200B]");
@@ -48,8 +48,8 @@ final class SettingText {
     }
 
     /**
-     * Reads the data directory. No shell processes the settings, so texts that only a shell would replace are rejected. Otherwise they
-     * would become names of directories.
+     * Reads the data directory. Rejects text that only a shell would expand, such as {@code ~} or a variable. No shell processes the
+     * settings, so this text would become the name of a directory.
      */
     static Path directory(final String key, final String value) {
         if (value.isEmpty()) {

@@ -1,10 +1,10 @@
 package io.balsa.node;
 
 /**
- * A time that follows the clock of this machine but never goes back.
+ * A clock that follows the clock of this machine but never goes back.
  *
- * <p>The clock of the machine can be behind, because it was corrected, or because the previous leader had a wrong one. The time then
- * continues from where it was, at 9/10 of the normal speed, until the clock of the machine has caught up.
+ * <p>The machine's clock can be behind this clock. It may have been set back, or the previous leader's clock may have been too fast. This
+ * clock then runs at 9/10 of the normal speed until the machine's clock has caught up.
  *
  * <p>Threading: one owner.
  */
@@ -12,8 +12,8 @@ final class SlewedClock {
     private long timeMs;
     private long machineMs;
     /**
-     * This clock's time and the machine's time when this clock started to run slower. Both values are current unless the clock of the
-     * machine is behind.
+     * This clock's time when it started to run slower. The next field has the machine's time at that moment. While this clock runs at
+     * normal speed, both fields have the current time.
      */
     private long startMs;
 

@@ -28,7 +28,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  *
  * <p>A node writes the file several times per second and does not sync it. So the newest samples may be missing, and a power cut may lose
- * all samples. Incomplete samples are ignored. They occur if the node lost its leadership, or was writing at that moment.
+ * all samples. Incomplete samples are ignored. A sample is incomplete if the node lost its leadership, or if the node was writing the
+ * sample while the file was read.
  *
  * @param nodeId id of the node that wrote the file
  * @param every number of log entries per sample

@@ -88,7 +88,8 @@ final class StageFileWriter implements Agent, AutoCloseable {
             return 0;
         }
         final long until = recorder.finished();
-        // The numbers start where this node became leader, which may be far above the last written one.
+        // Sample numbers follow the log index. So when this node becomes leader, they may jump far above the last
+        // written number.
         final long from = Math.max(recorder.written(), until - recorder.capacity());
         if (from < until) {
             try {

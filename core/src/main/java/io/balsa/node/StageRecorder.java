@@ -13,10 +13,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Records the times at which commands reach each {@link CommandStage} on the leader. It records every n-th log index in an off-heap ring of
  * samples.
  *
- * <p>The duty cycle moves commands in batches. So it reports a stage for all commands up to an index. This costs one comparison if nothing
- * has changed, and otherwise one clock read, plus one store per sample. A disabled recorder costs one branch per stage and cycle.
+ * <p>The duty cycle moves commands in batches. So it reports a stage for all commands up to an index. If the index has not changed, a
+ * report costs one comparison. Otherwise it costs one clock read, and one memory write per sample. A disabled recorder costs one branch per
+ * stage and cycle.
  *
- * <p>It also reports each stage to {@link ProgressTimes}, which is always enabled and needs no samples.
+ * <p>The recorder also reports each stage to {@link ProgressTimes}, which is always enabled and needs no samples.
  *
  * <pre>
  *   samples by number, index / every:
@@ -30,8 +31,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * role changed get no sample either, because another leader may use their index for another entry.
  *
  * <p>Threading: the consensus duty cycle calls {@link #begin}, {@link #reach} and {@link #abandon}. The thread that writes the file calls
- * {@link #finished}, reads the samples below that number, and releases them with {@link #written}. Both directions use a release store and
- * an acquire load.
+ * {@link #finished}, reads the samples below that number, and releases them with {@link #written}. Each thread publishes its progress with
+ * a release store, and the other thread reads it with an acquire load.
  */
 final class StageRecorder {
     /** Length of a sample in bytes. */
@@ -133,9 +134,8 @@ final class StageRecorder {
         }
         final long nowNs = clock.nanoTime();
         final long endNumber = numberAfter(untilIndex);
-        // Finished samples may be in the process of being written. Such a late report happens only if a single voter
-        // sends entries to
-        // learners.
+        // Skip finished samples, because the other thread may be writing them to the file. A stage is reported this
+        // late only if a single voter sends entries to learners.
         long number = Math.max(numberAfter(reachedIndex[stage.ordinal()]), finished.getPlain());
         for (; number < endNumber; number++) {
             final int offset = offsetOf(number);
@@ -184,7 +184,10 @@ final class StageRecorder {
         written.setRelease(number);
     }
 
-    /** Updates the finished samples. A leader may answer before its own sync has ended, so a sample is finished only after both events. */
+    /**
+     * Updates the finished samples. A leader may answer before its own sync has ended, so a sample is finished only after both the answer
+     * and the sync.
+     */
     private void finish() {
         final long number = numberAfter(
                 Math.min(reachedIndex[CommandStage.DURABLE.ordinal()], reachedIndex[CommandStage.ANSWERED.ordinal()]));

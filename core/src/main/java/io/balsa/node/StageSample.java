@@ -7,7 +7,7 @@ import io.balsa.codec.sbe.storage.StageSampleDecoder;
  * processes of a machine use the same clock.
  *
  * @param index log index of the command
- * @param sentNs time of {@link CommandStage#SENT}; {@link #NEVER} in a group of one
+ * @param sentNs time of {@link CommandStage#SENT}; {@link #NEVER} in a cluster with one node
  */
 public record StageSample(
         long index,

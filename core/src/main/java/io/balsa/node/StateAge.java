@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * the leader and the current time. When it has applied the entries up to this index, the age of its state counts from the recorded time.
  * The node then records the next index. While it knows no leader, the state gets older.
  *
- * <p>A node needs some ticks to notice that its leader is gone, and a paused process has no ticks. So after a pause, it may take a very old
- * state for up to date. {@link #provenNs} waits for these ticks.
+ * <p>A node needs some ticks to notice that its leader is gone, and a paused process has no ticks. So directly after a pause, the node may
+ * believe that a very old state is up to date. {@link #provenNs} avoids this error: it ignores the first ticks after a pause.
  *
  * <p>Threading: the consensus duty cycle calls {@link #tick}, and any thread may read.
  */
@@ -44,7 +44,10 @@ final class StateAge {
         tickAtNs = startNs;
     }
 
-    /** Returns the age in nanoseconds, ignoring what the node assumed directly after a pause. {@link #NONE} if there is no such time yet. */
+    /**
+     * Returns the age in nanoseconds, but ignores the first ticks after a pause. Returns {@link #NONE} if the state was never known to be
+     * up to date.
+     */
     long provenNs(final long nowNs) {
         final long atNs = provenAtNs.getAcquire();
         return atNs == NONE ? NONE : Math.max(0, nowNs - atNs);
@@ -55,7 +58,7 @@ final class StateAge {
         return Math.max(0, nowNs - currentAtNs.getAcquire());
     }
 
-    /** Returns whether the node has caught up since its start, and its state is not older than a limit. */
+    /** Returns whether the node has caught up at least once since its start, and its state is not older than a limit. */
     boolean isWithin(final long limitNs, final long nowNs) {
         return wasEverCurrent && ns(nowNs) <= limitNs;
     }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Compares the state of this node with the states of the other members, and reports replicas that differ. The usual cause is a state machine
  * that is not deterministic.
  *
- * <p>All nodes take {@linkplain StateHashes hashes} at the same indexes, and send the newest one to each other. If a node has not
- * reached the index of a received hash, it waits. These rules prevent false reports:
+ * <p>All nodes take {@linkplain StateHashes hashes} at the same indexes, and send the newest one to each other. If a node has not reached
+ * the index of a received hash yet, it compares the hash later. To prevent false reports, it compares only under these conditions:
  *
  * <ul>
  *   <li>Both nodes have the same log.
@@ -41,7 +41,7 @@ final class StateComparison implements StateHashHandler {
     private long comparedIndex;
     private @Nullable PeerPublisher publisher;
 
-    /** What this node knows about the state of another one. */
+    /** What this node knows about the state of another node. */
     private static final class Replica {
         private final int nodeId;
         /** Index of the last hash that was sent on the current connection. */
@@ -80,7 +80,7 @@ final class StateComparison implements StateHashHandler {
                 TimeUnit.MILLISECONDS.toNanos(config.get(NodeSetting.STATE_COMPARE_PAUSE_MS)));
     }
 
-    /** Sets the connection to the other nodes. Called before the first duty cycle. */
+    /** Sets the publisher for messages to the other nodes. Called before the first duty cycle. */
     void connect(final PeerPublisher newPublisher) {
         publisher = newPublisher;
     }
@@ -127,7 +127,7 @@ final class StateComparison implements StateHashHandler {
 
     private void onDifferent(final Replica other, final long index) {
         if (other.differentIndex == 0) {
-            // After a restart, the other node may repeat an index.
+            // After a restart, the other node may send a hash for an index at which the states were equal before.
             other.equalIndex = other.equalIndex < index ? other.equalIndex : 0;
             other.differentIndex = index;
             NodeEvents.statesDiffer(nodeId, other.nodeId, other.equalIndex, index);

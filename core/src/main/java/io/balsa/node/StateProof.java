@@ -12,8 +12,8 @@ import org.agrona.concurrent.NanoClock;
  *
  * <p>For queries with a maximum age, this node must know a time at which its state contained everything committed. So it records the
  * current time and requests a read from the core, as for a linearizable query. When it has applied the confirmed index, its state is at
- * least as new as the recorded time. All queries use this <em>proof</em> until it is too old. The node renews it after half the maximum
- * age, so queries normally do not wait.
+ * least as new as the recorded time. This recorded time is called the <em>proof</em>. All queries use the proof until it is too old. The
+ * node renews the proof after half the maximum age, so queries normally do not wait.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -29,11 +29,11 @@ final class StateProof {
     private boolean isProven;
     /** The state contains everything that was committed at this time. */
     private long provenAtNs;
-    /** Read that the core must confirm for the next proof, {@link #NONE} if there is none. */
+    /** Id of the read that the core must confirm for the next proof, {@link #NONE} if there is none. */
     private long askedReadId = NONE;
 
     private long askedAtNs;
-    /** Index to apply for the next proof, {@link #NONE} if it is not known yet. */
+    /** Index that must be applied before the next proof is valid, {@link #NONE} if it is not known yet. */
     private long awaitedIndex = NONE;
     /** Whether the current leader has not confirmed reads for a long time. */
     private boolean isOverdue;
@@ -46,9 +46,9 @@ final class StateProof {
     }
 
     /**
-     * Returns whether the leader, which may be this node, can confirm reads. Older versions of the peer protocol do not support this. A node
-     * that has lost entries may have to wait long before it can ask, so clients should use another node. A leader that cannot commit an entry
-     * of its term, for example because other disks are full, confirms no reads.
+     * Returns whether the leader, which may be this node, can confirm reads. With older versions of the peer protocol, a follower cannot
+     * ask its leader for this. A node that has lost entries may not ask for a long time, so clients should use another node. A leader
+     * confirms no reads while it cannot commit an entry of its term, for example because other disks are full.
      */
     boolean canAsk() {
         return !isOverdue
@@ -58,8 +58,8 @@ final class StateProof {
     }
 
     /**
-     * The leader has not confirmed reads for a long time. The core still asks it, so that this node notices when the leader confirms reads
-     * again.
+     * Records that the leader has not confirmed reads for a long time. The core still asks the leader, so that this node notices when the
+     * leader confirms reads again.
      */
     void onOverdue() {
         isOverdue = true;
@@ -83,8 +83,8 @@ final class StateProof {
     }
 
     /**
-     * Returns whether the lease allows an answer now. The first query that accepts a lease starts the renewal of the lease, which then
-     * happens with each heartbeat and needs no further messages.
+     * Returns whether the lease allows an answer now. The first query that accepts a lease turns on the renewal of the lease. From then on,
+     * each heartbeat renews the lease, so queries need no messages of their own.
      */
     private boolean isLeaseEnough(final long nowNs) {
         raft.wantLease(true);
@@ -106,7 +106,7 @@ final class StateProof {
         return ageNs <= maxAgeNs;
     }
 
-    /** The core has confirmed all reads up to an id. */
+    /** Called when the core has confirmed all reads up to an id. */
     void onReady(final long readId, final long index) {
         isOverdue = false;
         if (askedReadId != NONE && awaitedIndex == NONE && readId >= askedReadId) {
@@ -114,7 +114,7 @@ final class StateProof {
         }
     }
 
-    /** The core has rejected all reads up to an id that are not confirmed yet. */
+    /** Called when the core has rejected all unconfirmed reads up to an id. */
     void onRefused(final long readId) {
         isOverdue = false;
         if (awaitedIndex == NONE && readId >= askedReadId) {

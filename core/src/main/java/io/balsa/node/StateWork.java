@@ -14,8 +14,8 @@ import org.agrona.concurrent.NanoClock;
  */
 final class StateWork {
     /**
-     * Entries, queries, local queries and events have a time limit each. A batch may take twice its limit, because the clock is not read
-     * after each item.
+     * The time limit for one batch is a tick divided by this number. A cycle has four batches: entries, queries, local queries and events.
+     * Each batch may take twice its limit, because the clock is not read after each item.
      */
     private static final int LIMITS_PER_CYCLE = 8;
 

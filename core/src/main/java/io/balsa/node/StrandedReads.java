@@ -8,8 +8,8 @@ import io.balsa.network.NetworkCounters;
  *
  * <ul>
  *   <li>On a follower, a read may wait for entries that do not fit on the disk.
- *   <li>The leader may not confirm a read, because it cannot commit an entry of its term; see {@link StuckCommits}. Such reads would fill the
- *       queue. All later requests would then wait behind them, even those that need no leader.
+ *   <li>The leader may be unable to confirm a read, because it cannot commit an entry of its term; see {@link StuckCommits}. Such reads
+ *       would fill the queue. All later requests would then wait behind them, even those that need no leader.
  * </ul>
  *
  * <p>Threading: the consensus duty cycle.

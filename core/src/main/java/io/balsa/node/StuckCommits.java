@@ -7,24 +7,25 @@ import io.balsa.consensus.quorum.JointQuorum;
 import io.balsa.consensus.quorum.VoteResult;
 
 /**
- * Detects a leader that cannot commit although a majority answers it. The other nodes then store none of its entries, for example because
- * their disks are full.
+ * Detects a leader that cannot commit although a majority answers it. This happens if the other nodes store none of its entries, for
+ * example because their disks are full.
  *
- * <p>One of these nodes should then be leader: it can reject writes because of its full disk, and still answer queries. If this node were
- * elected again in a later term, it could not answer queries. A leader answers queries only after it has committed an entry of its own
- * term, and the others have no space for the entries before it.
+ * <p>One of these nodes should then be leader: it would reject writes because of its full disk, but still answer queries. The current
+ * leader could not answer queries if it were elected again in a later term. A leader answers queries only after it has committed an entry
+ * of its own term. That is impossible while the others have no space for the leader's earlier entries.
  *
  * <p>So the next leader must have exactly the entries that a majority stores. A node with fewer entries gets too few votes. A node with
- * more entries cannot commit them either. A normal election would often choose an unsuitable node, so this node asks a suitable one to take
+ * more entries cannot commit them. A normal election would often choose an unsuitable node. So this leader asks a suitable node to take
  * over.
  *
- * <p>If there is no such node, this one stays leader, rejects writes, and answers queries. If it cannot answer queries either, it steps down,
- * unless the others have no majority without it.
+ * <p>If there is no suitable node, this node stays leader, rejects writes, and answers queries. If it cannot even answer queries, it steps
+ * down, but only if the other nodes can form a majority without it.
  *
- * <p>If a majority has the entries and only a second zone is missing, this node stays leader, too. No other leader could commit.
+ * <p>Commits may also be stuck only because they need a second zone; see {@code ZoneRule}. This node then stays leader, because no other
+ * leader could commit either.
  *
- * <p>The node waits longer if a voter makes progress, or receives long entries or a snapshot. It does not wait for a voter that rejects each snapshot, for
- * example because of a full disk.
+ * <p>The leader waits longer if a voter makes progress, or is receiving long entries or a snapshot. It does not wait for a voter that
+ * rejects each snapshot, for example because of a full disk.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -64,7 +65,7 @@ final class StuckCommits {
             commitIndex = NONE;
             return;
         }
-        // An operator who turns off the two-zone rule starts a new attempt.
+        // The wait starts again after a commit, and when the two-zone rule is turned on or off.
         if (raft.commitIndex() != commitIndex || raft.status().groupCommit() != neededZones) {
             neededZones = raft.status().groupCommit();
             commitIndex = raft.commitIndex();
@@ -79,7 +80,7 @@ final class StuckCommits {
         if (ticks == patienceTicks + hearingTicks + 1L) {
             NodeEvents.commitsStuck(nodeId, lacksZone, raft.commitIndex(), raft.lastIndex());
         }
-        // Look again later, because other nodes may have returned.
+        // Repeat the search for a successor regularly, because other nodes may have come back.
         if (!lacksZone && (ticks - patienceTicks - 1) % hearingTicks == 0) {
             final int successorId = successor(raft);
             // A leader that has committed an entry of its term answers queries.

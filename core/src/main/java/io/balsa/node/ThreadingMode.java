@@ -10,7 +10,7 @@ public enum ThreadingMode {
      */
     SHARED,
     /**
-     * One thread does everything including the syncs. This saves two thread switches per sync, but the node does nothing else while the
+     * One thread does everything, including the syncs. This saves two thread switches per sync, but the node does nothing else while the
      * disk works.
      */
     SHARED_INLINE_SYNC

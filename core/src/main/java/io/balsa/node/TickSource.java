@@ -3,8 +3,8 @@ package io.balsa.node;
 /**
  * Produces ticks from a monotonic clock.
  *
- * <p>After a pause of the process, there is only one tick. With many ticks at once, the node would conclude that the leader had been silent
- * for a long time. In fact, the node itself was not listening.
+ * <p>After a pause of the process, this class produces only one tick, and skips the missed ones. With many ticks at once, the node would
+ * conclude that the leader had been silent for a long time. In fact, the node itself was not listening.
  *
  * <p>Threading: one owner.
  */
@@ -18,7 +18,7 @@ final class TickSource {
         this.nextTickNs = nowNs + tickNs;
     }
 
-    /** Returns whether a tick is due, and starts the next one. */
+    /** Returns whether a tick is due. If so, schedules the next tick. */
     boolean take(final long nowNs) {
         if (nowNs - nextTickNs < 0) {
             return false;

@@ -1,7 +1,8 @@
 package io.balsa.node;
 
 /**
- * Estimates the length of the commands that a leader has appended but not applied yet. The result is at most about twice the real length.
+ * Estimates the total length of the commands that a leader has appended but not applied yet. The result is at most about twice the real
+ * length.
  *
  * <pre>
  *                 applied        middle           last

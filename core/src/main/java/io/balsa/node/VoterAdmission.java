@@ -12,16 +12,16 @@ import java.util.function.IntPredicate;
 import java.util.function.ToLongFunction;
 
 /**
- * A membership change that waits until its new voters have the whole log. It also waits for a remaining voter that lacks the log, if the
- * majority needs this voter. That happens, for example, after the voter has lost its disk.
+ * A membership change that waits until its new voters have the whole log. The change also waits for an existing voter that lacks the log,
+ * if there would be no majority without that voter. For example, the voter may have lost its disk.
  *
  * <p>A voter without the log could leave the cluster permanently without a leader. For example, node 1 is the only voter and adds node 2,
  * whose disk was emptied. Node 2 does not vote until it has all entries. If node 1 crashes before that, it needs the vote of node 2 to
  * become leader again.
  *
- * <p>So each new voter starts as a learner and must acknowledge two membership entries. The first acknowledgement shows that it has
- * everything that was committed before. The second entry informs it that the first one is committed. Once it knows this, the node may vote,
- * even if it had lost entries.
+ * <p>So each new voter starts as a learner and must acknowledge two membership entries. The first acknowledgement shows that the learner
+ * has everything that was committed before. The second entry tells the learner that the first entry is committed. After that, the learner
+ * may vote, even if it had lost entries.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -43,7 +43,7 @@ final class VoterAdmission {
     private boolean hasBegun;
 
     private int admittedVoters;
-    /** Number of entries that the next voter has acknowledged. */
+    /** New voters are admitted one after the other. This is the number of membership entries that the next voter has acknowledged. */
     private int acknowledgedEntries;
     /** Index of the entry that the next voter must acknowledge now, 0 for none. */
     private long awaitedIndex;
@@ -96,8 +96,8 @@ final class VoterAdmission {
     }
 
     /**
-     * Returns the number of ticks without progress of a new voter. The time of a snapshot does not count, except if the previous snapshot
-     * was rejected.
+     * Returns the number of ticks without progress of a new voter. Ticks during a snapshot transfer do not count, unless the voter rejected
+     * the previous snapshot.
      */
     int idleTicks() {
         return idleTicks;
@@ -151,7 +151,7 @@ final class VoterAdmission {
     }
 
     private boolean passes(final long refusal) {
-        // With the rule suspended, the entries that block the request are committed soon.
+        // A request to lift the two-zone rule suspends that rule. So the blocking entries will soon be committed.
         final boolean isBlocked = refusal == Refusal.MEMBERSHIP_PENDING || refusal == Refusal.NO_OWN_TERM_COMMIT;
         return refusal == Refusal.NOT_CAUGHT_UP
                 || (isBlocked && wanted.liftsZoneRule())

@@ -53,8 +53,8 @@ final class WaitingReads {
     }
 
     /**
-     * Rejects requests that were already waiting for a leader at the previous call; see {@link ReadQueue#refuseOverdue}. The node then accepts no
-     * further ones until a leader confirms a read.
+     * Rejects requests that have waited for a leader's confirmation since the previous call of this method; see
+     * {@link ReadQueue#refuseOverdue}. The node then accepts no further reads until a leader confirms a read.
      */
     void refuseOverdue() {
         if (queries.refuseOverdue() | snapshots.refuseOverdue()) {

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Ensures that the nodes with the setting {@link NodeSetting#WITNESS} are exactly the witnesses of the membership. The core knows only the
  * membership. The package page describes what else differs on a witness.
  *
- * <p>A witness joins as a learner, like any node. As a learner, it may get entries that the leader then loses in a crash, and would then
- * reject all candidates. So a witness is added only if the full voters are a majority without it.
+ * <p>A witness joins as a learner, like any node. While it is a learner, it may get entries that the leader then loses in a crash. The
+ * witness would then reject all candidates, because its log is longer than theirs. So a witness is added only if the <em>full</em> voters,
+ * which store the data, are a majority without it.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -72,7 +73,10 @@ final class WitnessRule {
         }
     }
 
-    /** Stops a witness if the core could make it leader, because its log lacks the commands. Called whenever the core gets a membership. */
+    /**
+     * Stops a witness that the membership lists as a full voter. The core could make this node leader, although its log lacks the commands.
+     * Called whenever the core gets a membership.
+     */
     void checkOwnRole() {
         if (isThisWitness && isFullVoter(raft.membership(), nodeId)) {
             throw new WrongRoleException(

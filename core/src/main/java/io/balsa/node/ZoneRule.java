@@ -17,9 +17,9 @@ import java.util.stream.IntStream;
  * <p>The rule can be turned on only if all members have reported a zone. Older releases report no zone, so they never receive an entry that
  * they would misread.
  *
- * <p>An operator must be able to lift (turn off) the rule while a zone is unreachable. The rule itself would block that entry, and the
- * entries before it. So the leader suspends the rule as long as it works on such a request. If the request fails, or another node becomes
- * leader, the rule applies again.
+ * <p>An operator must be able to lift (turn off) the rule while a zone is unreachable. But the rule would block the commit of the entry
+ * that lifts it, and of the entries before that entry. So the leader suspends the rule as long as it works on such a request. If the
+ * request fails, or another node becomes leader, the rule applies again.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -39,7 +39,9 @@ final class ZoneRule {
         this.isConnected = isConnected;
     }
 
-    /** Returns whether the zones of the running members allow a change. It must not stop all commits. */
+    /**
+     * Returns whether the zones of the running members allow a change. A change is not allowed if the rule would then block all commits.
+     */
     boolean allows(final MembershipChange change) {
         final Membership now = raft.membership();
         final Membership next = MembershipChanger.applyIfAllowed(now, change);
@@ -117,7 +119,10 @@ final class ZoneRule {
         }
     }
 
-    /** Returns a future for a request to lift the rule. When it completes, the suspension ends, and then the caller's future completes. */
+    /**
+     * Wraps the future of a request to lift the rule. When the returned future completes, the suspension of the rule ends. After that,
+     * {@code done} completes.
+     */
     CompletableFuture<Membership> resumeBefore(final CompletableFuture<Membership> done) {
         liftCount++;
         final CompletableFuture<Membership> ended = new CompletableFuture<>();

@@ -6,10 +6,10 @@ import io.balsa.network.ProtocolVersions;
 import org.agrona.collections.Int2IntHashMap;
 
 /**
- * Passes the zones of the members to the core, see {@link NodeSetting#ZONE}.
+ * Passes the zones of the members to the core. A zone is a data centre or a rack, see {@link NodeSetting#ZONE}.
  *
  * <p>Each node reports its zone at the start of each connection. The other nodes do not store it on disk: a leader needs only the zones of
- * the members that acknowledge its entries. Only the rule is in the log, see {@link ZoneRule}.
+ * the members that acknowledge its entries. The log contains only whether commits need two zones, see {@link ZoneRule}.
  *
  * <p>Threading: the consensus duty cycle.
  */
