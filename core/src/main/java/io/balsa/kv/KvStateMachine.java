@@ -233,7 +233,7 @@ public final class KvStateMachine implements TimedStateMachine {
 
     /**
      * Lets the watches of this node continue after a compaction, if they are fewer than this many bytes of changes behind. The store keeps
-     * these changes in memory, unless it is full. The default is 0. Any thread may call this.
+     * these changes in memory. A leader whose store is full releases them. The default is 0. Any thread may call this.
      */
     public void allowWatchLag(final long bytes) {
         watchLagBytes = bytes;

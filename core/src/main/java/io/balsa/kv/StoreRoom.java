@@ -69,9 +69,12 @@ final class StoreRoom {
         return historyBytes <= reservedBytes / 4 || MOST_GROWTH * commandBytes <= room(store, reservedBytes / 2);
     }
 
-    /** Returns whether a history is long, and discarding it would free more memory than commands with this total length need. */
+    /**
+     * Returns whether a history is long, and commands with this total length need only a small part of the reserve. Discarding the history
+     * then frees more memory than they use.
+     */
     boolean isPaidForBy(final long historyBytes, final long commandBytes) {
-        return historyBytes > reservedBytes / 4 && MOST_GROWTH * commandBytes <= historyBytes;
+        return historyBytes > reservedBytes / 4 && MOST_GROWTH * commandBytes <= reservedBytes / 8;
     }
 
     /** Returns whether the store has rejected a command, and has not got much memory back since. */

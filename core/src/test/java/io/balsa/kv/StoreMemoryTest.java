@@ -207,7 +207,8 @@ class StoreMemoryTest {
 
             client.compact(deleted);
             assertThat(kv.machine.canTake(command, 0, command.capacity(), 0)).isTrue();
-            assertThat(kv.machine.canTake(command, 0, command.capacity(), 1 << 20))
+            // Other commands are on their way. They need less than the history would free, but too much of the reserve.
+            assertThat(kv.machine.canTake(command, 0, command.capacity(), 100_000))
                     .isFalse();
             final long written = client.transact(put).revision();
             assertThat(kv.machine.canTake(command, 0, command.capacity(), 0)).isFalse();
