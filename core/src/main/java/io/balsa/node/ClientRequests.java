@@ -147,6 +147,7 @@ final class ClientRequests implements IngressHandler {
             return false;
         }
         order.onRefused(connectionId, sessionId, sequence);
+        clock.onRefused();
         return true;
     }
 
@@ -364,6 +365,7 @@ final class ClientRequests implements IngressHandler {
     }
 
     private boolean refuse(final long connectionId, final long correlationId) {
+        clock.onRefused();
         return egress.offerReply(connectionId, correlationId, refusal().code(), EMPTY, 0, 0);
     }
 

@@ -138,6 +138,11 @@ final class LeaderClock {
         return true;
     }
 
+    /** Handles the rejection of a request. If it has waited, its time must not go to the next command. */
+    void onRefused() {
+        isKept = false;
+    }
+
     private long nowMs() {
         return clock.timeMs(machineTimeMs.getAsLong(), Math.max(writtenMs, apply.timeMs()));
     }

@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.BalsaClient;
+import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.disk.Disk;
 import io.balsa.disk.SimDisk;
@@ -26,11 +27,15 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Timers expire in a cluster without any other command. */
 class TimersTest {
@@ -162,8 +167,9 @@ class TimersTest {
     }
 
     /** A time entry takes the last space for uncommitted entries. The command after it waits, and another command arrives later. */
-    @Test
-    void shouldGiveACommandNoTimeFromBeforeItWasSent() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldGiveACommandNoTimeFromBeforeItWasSent(final boolean isWaitingRejected) {
         final Codecs<byte[], byte[], Long> codecs = new Codecs<>(Codec.BYTES, Codec.BYTES, Codec.LONG);
         final AtomicBoolean isStalled = new AtomicBoolean();
         final AtomicLong timeMs = new AtomicLong(1_700_000_000_000L);
@@ -178,22 +184,30 @@ class TimersTest {
         final NodeConfig config = config(List.of(LocalCluster.membersOnFreePorts(1)), 1)
                 .set(NodeSetting.UNCOMMITTED_MAX, 3)
                 .build();
-        try (RaftNode node = RaftNode.launch(environment, config, new Times(codecs, 1), FatalErrorPolicy.log());
-                TypedClient<byte[], byte[], Long> client = new TypedClient<>(BalsaClient.of(node), codecs)) {
+        final Times machine = new Times(codecs, 1, length -> length < 100 || isStalled.get() || !isWaitingRejected);
+        try (RaftNode node = RaftNode.launch(environment, config, machine, FatalErrorPolicy.log());
+                TypedClient<byte[], byte[], Long> client = new TypedClient<>(BalsaClient.of(node), codecs);
+                TypedClient<byte[], byte[], Long> other = new TypedClient<>(
+                        BalsaClient.connect(ClientConfig.builder()
+                                .members(config.self().clientAddress())
+                                .build()),
+                        codecs)) {
             client.command(new byte[1]);
+            other.command(new byte[1]);
             for (int round = 0; round < 20; round++) {
                 final long index = node.status().lastIndex();
                 isStalled.set(true);
                 final CompletableFuture<Long> first = client.commandAsync(new byte[1]);
                 Spin.until(() -> node.status().lastIndex() >= index + 2);
-                final CompletableFuture<Long> waiting = client.commandAsync(new byte[1]);
+                final CompletableFuture<Long> waiting = client.commandAsync(new byte[100]);
                 Spin.until(() -> node.status().lastIndex() >= index + 3);
                 final long sentMs = timeMs.get();
-                final CompletableFuture<Long> later = client.commandAsync(new byte[1]);
+                final CompletableFuture<Long> later = other.commandAsync(new byte[1]);
                 isStalled.set(false);
 
-                assertThat(waiting.join()).isGreaterThan(first.join());
-                assertThat(later.join()).isGreaterThan(sentMs);
+                assertThat(later.join()).isGreaterThan(sentMs).isGreaterThan(first.join());
+                assertThat(waiting.handle((time, failure) -> failure != null).join())
+                        .isEqualTo(isWaitingRejected);
             }
         }
     }
@@ -286,8 +300,18 @@ class TimersTest {
     }
 
     /** Returns the time of each command. */
-    private record Times(Codecs<byte[], byte[], Long> codecs, int timeStepMs)
+    private record Times(Codecs<byte[], byte[], Long> codecs, int timeStepMs, IntPredicate takesLength)
             implements TypedStateMachine<byte[], byte[], Long>, TimedStateMachine {
+        Times(final Codecs<byte[], byte[], Long> codecs, final int timeStepMs) {
+            this(codecs, timeStepMs, length -> true);
+        }
+
+        @Override
+        public boolean canTake(
+                final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
+            return takesLength.test(length);
+        }
+
         @Override
         public Long apply(final byte[] command, final CommittedCommand entry) {
             return entry.timeMs();
