@@ -1,13 +1,13 @@
 package io.balsa.kv;
 
-/** Checks for picocli. Only the main classes need it, so applications do not get it with Balsa's library. */
+/** Checks that picocli is available. Only the main classes need picocli, so it is an optional dependency of Balsa's library. */
 final class CommandLineLibrary {
     private CommandLineLibrary() {}
 
     /**
      * Checks that picocli is on the class path.
      *
-     * @throws IllegalStateException if it is not; the message says how to add it
+     * @throws IllegalStateException if picocli is missing; the message says how to add it
      */
     static void require() {
         try {

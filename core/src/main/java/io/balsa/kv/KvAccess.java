@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether a request may be executed, and keeps the users, their rights and their tokens.
  *
- * <p>While the rights are not enabled, this costs one comparison per request.
+ * <p>While the rights are not enabled, the check costs one comparison per request.
  *
  * <p>Threading: the state machine's thread.
  */
@@ -30,7 +30,7 @@ final class KvAccess {
     private final KvTokens tokens;
     private final KvPermits permits;
     private KvRights rights = KvRights.NONE;
-    /** The user of the current request; empty if it needs none. */
+    /** The user of the current request; empty if the request needs no user. */
     private String currentUser = "";
 
     KvAccess(final RevisionStore store, final KvRequest request, final KvReads reads) {
@@ -48,11 +48,11 @@ final class KvAccess {
     }
 
     /**
-     * Unwraps the current request if it contains a token, and decides whether it may be executed.
+     * Decides whether the current request may be executed. If the request contains a token, first unwraps the inner request.
      *
      * @param certified the user in the client's certificate; used if there is no token; may be empty
      * @param version the active command version
-     * @return {@link KvStatus#OK} or the reason why not
+     * @return {@link KvStatus#OK}, or the reason for the rejection
      */
     KvStatus admit(final String certified, final int version, final long nowMs, final boolean isQuery) {
         final boolean hasToken = request.operation() == KvRequestLayout.AS_USER;
@@ -105,8 +105,8 @@ final class KvAccess {
     }
 
     /**
-     * Checks whether a client may administer the cluster. The client is identified by a token or by its certificate. It needs the role
-     * root.
+     * Checks whether a client may administer the cluster. The client is identified by a token or by its certificate. The client's user
+     * needs the role root.
      */
     void checkAdministrator(final String certified, final byte[] token, final long nowMs) {
         if (!rights.isEnabled()) {
@@ -160,7 +160,7 @@ final class KvAccess {
         response.length(at + KvPassword.SALT_LENGTH + Integer.BYTES);
     }
 
-    /** Replaces the rights, if their version is the expected one. Users whose password has changed must log in again. */
+    /** Replaces the rights, if the request names their current version. Users whose password has changed must log in again. */
     void change(final ResponseWriter response) {
         if (request.argument() != version()) {
             KvResultWriter.answer(response, KvStatus.MISMATCH, version());

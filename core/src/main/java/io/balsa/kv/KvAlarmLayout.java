@@ -10,8 +10,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Encodes the requests about alarms. A client raises an alarm to report that a member has no space. Until all alarms are disarmed, the store
  * rejects puts and new leases with {@link KvStatus#ALARM}.
  *
- * <p>The argument of a command is the id of the member, which may be any number. {@link KvResponses#revision} decodes its response. The
- * response to the query has the ids after its header, eight bytes each, little endian.
+ * <p>The argument of a command is the id of the member, which may be any number. {@link KvResponses#revision} decodes the response to a
+ * command. The response to the query has the member ids after its header, eight bytes each, little endian.
  *
  * <p>Threading: stateless.
  */
@@ -26,7 +26,7 @@ public final class KvAlarmLayout {
         return request(KvRequestLayout.RAISE_ALARM, memberId);
     }
 
-    /** Encodes the command that ends the alarm of a member, if it has one. */
+    /** Encodes the command that ends the alarm of a member. The command does nothing if the member has no alarm. */
     public static byte[] disarm(final long memberId) {
         return request(KvRequestLayout.DISARM_ALARM, memberId);
     }

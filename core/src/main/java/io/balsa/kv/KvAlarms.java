@@ -69,7 +69,7 @@ final class KvAlarms {
         response.length(KvResultLayout.HEADER_LENGTH + lengthBytes);
     }
 
-    /** Returns the offset of an id, or the length of all ids if it is not among them. */
+    /** Returns the offset of a member id in the list. If the id is missing, returns the length of the list. */
     private int offsetOf(final long memberId) {
         int at = 0;
         while (at < lengthBytes && memberIds.getLong(at, ORDER) != memberId) {

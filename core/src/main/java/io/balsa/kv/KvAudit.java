@@ -11,8 +11,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A store that reports which user changes a key, for {@link io.balsa.backup.LogHistory}. It looks at the key after each command. So it also
- * reports changes by transactions and by leases. It never reports a command that was rejected or repeated.
+ * A store that reports which user changes a key, for {@link io.balsa.backup.LogHistory}. This class checks the key after each command and
+ * each timer. So it also reports changes by transactions and by leases. It never reports a command that was rejected or repeated.
  *
  * <p>Threading: one thread.
  */
@@ -59,7 +59,7 @@ public final class KvAudit implements TimedStateMachine {
         this.changes = changes;
     }
 
-    /** Returns the index of the last change in the loaded snapshot, or a negative number if the key is not in it. */
+    /** Returns the log index of the key's last change in the loaded snapshot. Returns a negative number if the snapshot lacks the key. */
     public long indexInSnapshot() {
         return firstVersion;
     }
@@ -96,7 +96,7 @@ public final class KvAudit implements TimedStateMachine {
         firstVersion = version;
     }
 
-    /** Returns the token of a valid request; empty if it has none. */
+    /** Returns the token of a valid request; empty if the request has no token. */
     private static byte[] tokenOf(final CommittedCommand command) {
         final KvRequest request = new KvRequest();
         request.wrap(command.buffer(), command.offset(), command.length());

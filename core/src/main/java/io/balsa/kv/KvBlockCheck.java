@@ -5,8 +5,8 @@ import static io.balsa.kv.KvRequestLayout.MAX_KEY_LENGTH;
 import org.agrona.DirectBuffer;
 
 /**
- * Checks that the bytes of a transaction or read have the layout of {@link KvItemLayout}. After that, all offsets and lengths are within the
- * request.
+ * Checks that the bytes of a transaction or read have the layout of {@link KvItemLayout}. If the check passes, all offsets and lengths are
+ * within the request.
  *
  * <p>Threading: stateless. Ownership: buffers are borrowed for the call.
  */
@@ -57,7 +57,7 @@ final class KvBlockCheck {
         return at == end;
     }
 
-    /** Returns the length of an item, 0 if it is not valid. */
+    /** Returns the length of an item, or 0 if the item is not valid. */
     private static int itemLength(final DirectBuffer buffer, final int offset, final int available) {
         if (available < KvItemLayout.HEADER_LENGTH) {
             return 0;

@@ -44,7 +44,7 @@ final class KvChangeFeed {
         response.length(used);
     }
 
-    /** Adds whole revisions until one does not fit. If even the first revision does not fit, only a part of it is added. */
+    /** Adds whole revisions to the response, as many as fit. If even the first revision does not fit, only a part of it is added. */
     private void collect(final KvItem request) {
         final long firstRevision = request.number();
         long revision = firstRevision;

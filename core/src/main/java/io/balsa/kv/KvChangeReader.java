@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class KvChangeReader {
     /**
-     * The previous records of one transaction may use this fraction of the heap. The previous records of a delete can be larger than the whole heap.
+     * The previous records of one transaction may use the heap size divided by this number. Without a limit, the previous records of a
+     * delete could be larger than the whole heap.
      */
     private static final int HEAP_SHARE = 16;
 
@@ -24,8 +25,8 @@ final class KvChangeReader {
     }
 
     /**
-     * @param mostPreviousBytes applies to a transaction that needs several responses: if its previous values have more bytes than this,
-     *     they are omitted
+     * @param mostPreviousBytes limit for the previous values of a transaction that needs several responses. Above this limit, the previous
+     *     values are omitted
      */
     KvChangeReader(final UnaryOperator<byte[]> queries, final long mostPreviousBytes) {
         this.queries = queries;
@@ -71,7 +72,7 @@ final class KvChangeReader {
         return KvChanges.decode(queries.apply(KvChanges.query(range, fromRevision, skipped, flags)));
     }
 
-    /** Reads changes up to a revision. Later changes will be read with their previous records. */
+    /** Reads the changes up to a revision without their previous records. Later reads include the previous records again. */
     private KvChanges readWithoutPrevious(final KvRange range, final long fromRevision, final long lastRevision) {
         final KvChanges found = read(range, fromRevision, false, true);
         return new KvChanges(

@@ -10,8 +10,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A part of the changes since some revision.
  *
- * <p>A part ends at the end of a revision, unless a single revision needs several responses. The following part starts at
- * {@link #nextRevision}, after {@link #skipped} changes.
+ * <p>A part ends at the end of a revision, unless a single revision needs several responses. The next part starts at {@link #nextRevision},
+ * and omits the first {@link #skipped} changes of that revision.
  *
  * <pre>
  *   0                16               24               32
@@ -26,9 +26,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +----------------+----------------+------------+---------------------+
  * </pre>
  *
- * @param revision newest revision of the store when it answered
+ * @param revision newest revision of the store at the time of the response
  * @param nextRevision revision with which the next part starts
- * @param skipped number of changes of that revision that were already returned or are outside the range
+ * @param skipped number of changes of {@code nextRevision} that the next part omits; they were already returned or are outside the range
  */
 public record KvChanges(long revision, long nextRevision, long skipped, List<KvChange> changes) {
     static final int HEADER_LENGTH = KvResultLayout.HEADER_LENGTH + 2 * Long.BYTES;
@@ -41,7 +41,7 @@ public record KvChanges(long revision, long nextRevision, long skipped, List<KvC
     /**
      * Encodes the query for the changes since a revision.
      *
-     * @param fromRevision first revision to return; the answer is empty if it does not exist yet
+     * @param fromRevision first revision to return; the answer is empty if this revision does not exist yet
      * @param skipped number of changes of this revision to omit
      * @param withPrevious whether to return the record before each change
      */

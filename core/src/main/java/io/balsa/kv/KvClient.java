@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KvClient implements AutoCloseable {
     private static final byte[] NONE = new byte[0];
-    /** Maximum number of attempts to read a value in several parts, if the value changes between the parts. */
+    /** Maximum number of attempts to read a value in several parts. An attempt fails if the value changes between two parts. */
     private static final int MOST_ATTEMPTS = 100;
 
     private final UnaryOperator<byte[]> commands;
@@ -177,7 +177,7 @@ public final class KvClient implements AutoCloseable {
     /**
      * Reads the rest of a value that is larger than a response.
      *
-     * @return false if the key changed between two parts, which then belong to different values
+     * @return false if the key changed between two parts, so that the parts belong to different values
      */
     private boolean completes(final byte[] value, final byte[] key, final DirectBuffer first) {
         final long version = KvResponseLayout.version(first, 0);
@@ -242,8 +242,8 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Reads all entries whose keys begin with a prefix, page by page. Each page is consistent in itself, but writes between two
-     * pages may be visible in the later one.
+     * Reads all entries whose keys begin with a prefix, page by page. Each page shows one moment. A later page may show writes that an
+     * earlier page does not show.
      *
      * @param limit maximum number of entries, 0 for all
      * @param keysOnly true to omit the values
@@ -253,7 +253,7 @@ public final class KvClient implements AutoCloseable {
         int seen = 0;
         byte @Nullable [] after = null;
         do {
-            // The remaining limit is never 0 here, which the server would take for "no limit".
+            // The remaining limit is never 0 here. The server would read 0 as "no limit".
             final KvPage page = scan(prefix, after, limit == 0 ? 0 : limit - seen, keysOnly);
             page.entries().forEach(consumer);
             seen += page.entries().size();
@@ -270,19 +270,19 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Executes a transaction. If its records may not fit into one response, pass the result to {@link #complete}.
+     * Executes a transaction. If the returned records might be larger than one response, pass the result to {@link #complete}.
      *
-     * @throws KvException if the store rejects it, see {@link KvStatus}; nothing is changed
+     * @throws KvException if the store rejects the transaction, see {@link KvStatus}; nothing is changed
      */
     public KvTxnResult transact(final KvTxn transaction) {
         return KvTxnResult.decode(commands.apply(transaction.toCommand()));
     }
 
     /**
-     * Returns the result of a transaction with the records and values that did not fit into its response. They show the same moment
-     * inside the transaction as the others.
+     * Completes the result of a transaction: reads the records and values that did not fit into the response. Each added record shows the
+     * state that its operation saw.
      *
-     * @throws KvException with {@link KvStatus#COMPACTED} if the history does not contain that moment; the transaction stays executed
+     * @throws KvException with {@link KvStatus#COMPACTED} if the history does not contain that state; the transaction remains in effect
      */
     public KvTxnResult complete(final KvTxn transaction, final KvTxnResult result) {
         final KvPagedTxn paged = new KvPagedTxn(transaction, result);
@@ -326,8 +326,8 @@ public final class KvClient implements AutoCloseable {
 
     /** Turns on the store's history if it is off. Returns the newest revision. All changes after that revision are kept. */
     private long startHistory() {
-        // A node that is behind may not know yet that there is history. This client would then overwrite the existing
-        // limits.
+        // The read must be linearizable. A node that is behind may not know yet that history is on. This client would
+        // then overwrite the existing limits.
         final KvState state = reading(ReadMode.LINEARIZABLE).state();
         if (state.limits().keepSomething()) {
             return state.revision();
@@ -348,15 +348,16 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Creates a lease. Keys that are put with it are deleted when it ends.
+     * Creates a lease. When the lease ends, the keys that are attached to it are deleted.
      *
-     * @param ttl time after which the lease ends if it is not renewed, at least a millisecond. {@link KvRenewal} renews it in the background
+     * @param ttl time after which the lease ends if it is not renewed, at least a millisecond. {@link KvRenewal} renews a lease in the
+     *     background
      */
     public KvLease grantLease(final Duration ttl) {
         return KvLeaseLayout.granted(commands.apply(KvLeaseLayout.grant(0, ttl.toMillis())));
     }
 
-    /** Renews a lease. Returns false if it has ended. */
+    /** Renews a lease. Returns false if the lease has already ended. */
     public boolean renewLease(final long id) {
         return KvLeaseLayout.renewed(commands.apply(KvLeaseLayout.renew(id)))[0] > 0;
     }
@@ -364,7 +365,7 @@ public final class KvClient implements AutoCloseable {
     /**
      * Ends a lease and deletes its keys.
      *
-     * @throws KvException if it has already ended
+     * @throws KvException if the lease has already ended
      */
     public void revokeLease(final long id) {
         KvResponses.revision(commands.apply(KvLeaseLayout.revoke(id)));
@@ -390,7 +391,7 @@ public final class KvClient implements AutoCloseable {
      * @param value what other clients see in {@link #holder}; may be empty
      * @param ttl time after which the lock is released if this process disappears
      * @param maxWait maximum time to wait for other holders
-     * @return null if the lock is still held by others
+     * @return the lock, or null if another client still holds it after {@code maxWait}
      * @throws KvException with {@link KvStatus#LEASE_NOT_FOUND} if this client was disconnected for too long while it waited
      */
     public @Nullable KvLock lock(final String name, final byte[] value, final Duration ttl, final Duration maxWait)
@@ -451,7 +452,7 @@ public final class KvClient implements AutoCloseable {
         return checked(queries.apply(request), KvResponseLayout.HEADER_LENGTH);
     }
 
-    /** Throws unless the status is OK, NOT_FOUND or MISMATCH. */
+    /** Throws an exception unless the status is OK, NOT_FOUND or MISMATCH. */
     private static DirectBuffer checked(final byte[] response, final int leastLength) {
         final DirectBuffer buffer = new UnsafeBuffer(response);
         final KvStatus status = KvResponses.status(buffer, leastLength);

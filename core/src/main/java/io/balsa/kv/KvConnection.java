@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The connection and the watch threads, which a client shares with the clients derived from it.
+ * The connection and the watch threads of a client. The clients that {@code reading} and {@code login} return share them.
  *
  * <p>Threading: any thread.
  */

@@ -23,7 +23,10 @@ final class KvCoverage {
         }
     }
 
-    /** Returns the end of the widest range that contains a key: empty if it has no upper bound, null if there is no such range. */
+    /**
+     * Returns the highest end of all ranges that contain a key. The result is empty if there is no upper bound, and null if no range
+     * contains the key.
+     */
     static byte @Nullable [] coveredTo(final List<KvRange> allowed, final byte[] from) {
         byte[] furthest = null;
         for (final KvRange range : allowed) {

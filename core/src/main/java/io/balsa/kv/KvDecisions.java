@@ -2,7 +2,7 @@ package io.balsa.kv;
 
 import java.util.Arrays;
 
-/** Records which branch a transaction and each of its nested transactions takes, in the order of execution. Threading: one owner. */
+/** Records the chosen branch of a transaction and of each nested transaction, in the order of execution. Threading: one owner. */
 final class KvDecisions {
     private boolean[] decisions = new boolean[16];
     private int count;

@@ -10,7 +10,7 @@ import org.agrona.MutableDirectBuffer;
 public final class KvDelete implements KvOperation {
     /**
      * Maximum number of keys that the ranges of one transaction may delete. Deleting more would block all nodes for so long that the leader
-     * would lose its role. To delete more keys, use several transactions.
+     * would lose leadership. To delete more keys, use several transactions.
      */
     public static final int MAX_KEYS = 50_000;
 

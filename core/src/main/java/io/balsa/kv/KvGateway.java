@@ -4,7 +4,7 @@ import io.balsa.node.RaftNode;
 import java.util.Properties;
 
 /**
- * Gives access to the store for clients that use another protocol. It runs in the process of a node and sends its requests to this
+ * Gives access to the store for clients that use another protocol. A gateway runs in the process of a node, and sends its requests to that
  * node. {@link KvServer} finds the implementation with a {@link java.util.ServiceLoader} and starts it with the node.
  *
  * <p>Settings of the node that begin with {@link #settingsPrefix} belong to the gateway. If there are no such settings, the gateway is not
@@ -15,8 +15,8 @@ public interface KvGateway {
     String settingsPrefix();
 
     /**
-     * Returns values for settings of the node that the user has not set. The gateway may need values other than the defaults, such as a
-     * higher limit for commands.
+     * Returns default values for settings of the node. A value applies only if the user has not set that setting. The gateway may need
+     * values other than the node's own defaults, such as a higher limit for commands.
      *
      * @param settings the settings of the gateway
      * @throws IllegalArgumentException if a setting is unknown or out of range; the message names it
@@ -28,7 +28,7 @@ public interface KvGateway {
      *
      * @param store the state machine of the node, which reports new revisions
      * @param settings the settings of the gateway
-     * @return closes the gateway; called before the node is closed
+     * @return an object that closes the gateway; it is closed before the node
      * @throws IllegalArgumentException if a setting is unknown or out of range, or the port cannot be opened; the message names it
      */
     AutoCloseable start(RaftNode node, KvStateMachine store, Properties settings);

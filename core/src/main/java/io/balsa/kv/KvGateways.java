@@ -11,7 +11,7 @@ import java.util.ServiceLoader;
 import org.agrona.CloseHelper;
 
 /**
- * The gateways for which a node has settings.
+ * The gateways that the settings of a node enable.
  *
  * <p>Threading: one thread at a time.
  */

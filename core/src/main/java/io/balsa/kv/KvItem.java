@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A view of a condition or operation in the layout of {@link KvItemLayout}. {@link KvBlockCheck} has checked it.
+ * A view of a condition or operation in the layout of {@link KvItemLayout}. {@link KvBlockCheck} has already checked the bytes.
  *
  * <p>Threading: one owner. Ownership: the wrapped buffer is borrowed until the next {@link #wrap}.
  */
@@ -60,7 +60,7 @@ final class KvItem {
         return keyLength;
     }
 
-    /** Returns the offset of the first key after the range. Its length is 0 if there is no upper bound. */
+    /** Returns the offset of the first key after the range. The length of this key is 0 if there is no upper bound. */
     int rangeEndOffset() {
         return keyOffset() + keyLength;
     }
@@ -77,7 +77,7 @@ final class KvItem {
         return KvItemLayout.valueLength(buffer, offset);
     }
 
-    /** Returns whether the key or range contains a key. */
+    /** Returns whether the item's key or range includes the given key. */
     boolean contains(final DirectBuffer key, final int keyAt, final int length) {
         final int order = KeyOrder.compare(key, keyAt, length, buffer, keyOffset(), keyLength);
         if (isOneKey()) {

@@ -58,10 +58,10 @@ final class KvItemLayout {
     /** Also return compacted changes, if the node still has them. */
     static final int WITH_COMPACTED = 32;
 
-    /** Bit in the order of a read: from the greatest to the least. The other bits are a {@link KvSort}. */
+    /** Bit in the field {@code order} of a read that selects descending order. The other bits are a {@link KvSort}. */
     static final int DESCENDING = 0x80;
 
-    /** Limit, four bounds of revisions, and the offset of the first value byte; eight bytes each. */
+    /** Length of a read's options: the limit, four revision bounds, and the offset of the first value byte. Each option has eight bytes. */
     static final int READ_OPTIONS_LENGTH = 48;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;

@@ -5,7 +5,8 @@ import io.balsa.kv.store.RevisionStore;
 import io.balsa.statemachine.ResponseWriter;
 
 /**
- * Reads and changes one key at a time: puts, appends, deletes and gets. Some of them are conditional on a version or a value.
+ * Reads and changes one key at a time: puts, appends, deletes and gets. Some operations are executed only if the key has an expected
+ * version or value.
  *
  * <p>Threading: the state machine's thread. Ownership: buffers are borrowed for the call.
  */

@@ -3,7 +3,7 @@ package io.balsa.kv;
 import java.util.List;
 
 /**
- * A lease: its keys are deleted when it ends.
+ * A lease. When the lease ends, its keys are deleted.
  *
  * @param ttlMs time after which the lease ends if it is not renewed, in milliseconds
  * @param remainingMs time until the lease ends, in milliseconds

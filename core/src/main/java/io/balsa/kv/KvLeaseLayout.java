@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  *
  * <p>All numbers have eight bytes and are little endian. Times are in milliseconds. {@link KvResultLayout} defines the header of responses.
- * Its field {@code is then} is 1 if not all keys or leases fit into the response.
+ * The header's field {@code is then} is 1 if some keys or leases did not fit into the response.
  *
  * <p>Threading: stateless.
  */
@@ -65,7 +65,10 @@ public final class KvLeaseLayout {
         return request;
     }
 
-    /** Encodes the query for all leases with an id after the given one, in the order of unsigned numbers. {@link #decodeLeases} decodes its response. */
+    /**
+     * Encodes the query for all leases with an id above the given id. Ids are compared as unsigned numbers. {@link #decodeLeases} decodes
+     * its response.
+     */
     public static byte[] leases(final long afterId) {
         return request(KvRequestLayout.LEASES, 0, afterId);
     }
@@ -77,7 +80,7 @@ public final class KvLeaseLayout {
         return new KvLease(number(buffer, 0), ttlMs, ttlMs, List.of());
     }
 
-    /** Returns the time to live of each renewed lease, 0 if there is no such lease. */
+    /** Returns the time to live of each renewed lease, or 0 for a lease that does not exist. */
     public static long[] renewed(final byte[] response) {
         final DirectBuffer buffer = KvResponses.checked(response);
         final long[] ttlsMs = new long[KvResultLayout.resultCount(buffer)];
@@ -88,7 +91,7 @@ public final class KvLeaseLayout {
     }
 
     /**
-     * Returns a lease with its keys, as many as the response contains.
+     * Returns a lease with the keys that the response contains.
      *
      * @param id the requested lease
      * @throws KvException if there is no such lease
@@ -106,7 +109,7 @@ public final class KvLeaseLayout {
         return new KvLease(id, number(buffer, 0), number(buffer, 1), keys);
     }
 
-    /** Returns whether a response does not contain all keys or leases. To get the rest, ask again after the last one. */
+    /** Returns whether some keys or leases did not fit into a response. To get the rest, repeat the query after the last key or id. */
     public static boolean hasMore(final byte[] response) {
         return KvResultLayout.isThen(KvResponses.checked(response));
     }

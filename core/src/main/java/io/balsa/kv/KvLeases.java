@@ -16,33 +16,37 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates, renews and ends leases. Each lease has a timer with the same id, which expires when the lease ends.
  *
- * <p>Leases are paused while the cluster has no leader, because no client can renew them then. To detect this, a timer (the <em>pulse</em>)
- * expires each second while there are leases. If the pulse is late, or if the leader has changed, all leases are extended by the time
- * since the previous pulse. This is called <em>lost time</em>. It also covers a new leader whose clock is ahead.
+ * <p>Leases are paused while the cluster has no leader, because no client can renew them then. While there are leases, a timer (the
+ * <em>pulse</em>) expires each second to detect these pauses. If the pulse is late, or if the leader has changed, all leases are extended
+ * by the time since the previous pulse. This extension is called <em>lost time</em>. It also protects the leases if the clock of a new
+ * leader is ahead.
  *
- * <p>There may be very many leases, so only the total lost time is updated at that moment. When the timer of a lease expires, the lease is
- * extended by the time that was lost since its last renewal.
+ * <p>There may be very many leases, so the pulse only updates the total lost time. When the timer of a lease expires, the lease is extended
+ * by the time that was lost since its last renewal.
  *
  * <p>Threading: the state machine's thread.
  */
 final class KvLeases {
-    /** The time of a command can be too early by this amount, so leases end later by the same amount. */
+    /** The time of a command can be behind the real time by this many milliseconds. So each lease gets this much extra time. */
     static final int TIME_STEP_MS = 100;
 
     /** Id of the timer that expires each second. No lease has this id. */
     private static final long PULSE = 0;
 
     private static final long PULSE_MS = 1000;
-    /** If the pulse is at least this late, the leases are extended by the delay. */
+    /** If the pulse is at least this late, the leases are extended by the time since the previous pulse. */
     private static final long LATE_MS = 500;
     /**
-     * Maximum number of keys that are deleted at once when a lease ends. The other keys are deleted in the next milliseconds. In between,
-     * the node answers the other members. Otherwise, the leader could lose its role.
+     * Maximum number of keys that are deleted at once when a lease ends. The other keys are deleted in the next milliseconds. Between two
+     * batches, the node answers the other members. Without these breaks, the leader could lose leadership.
      */
     private static final int KEYS_AT_ONCE = 10_000;
-    /** Key of the lost time in milliseconds, which is stored as the version of the entry. */
+    /** Key of the entry for the total lost time. The version field of this entry contains the time in milliseconds. */
     private static final UnsafeBuffer LOST = new UnsafeBuffer("lost".getBytes(US_ASCII));
-    /** Key of the term of the last pulse, also stored as a version. It exists since {@link KvRequestLayout#LEASE_TERMS_SINCE}. */
+    /**
+     * Key of the entry whose version field contains the term of the last pulse. The entry exists since
+     * {@link KvRequestLayout#LEASE_TERMS_SINCE}.
+     */
     private static final UnsafeBuffer TERM = new UnsafeBuffer("leader".getBytes(US_ASCII));
 
     private final RevisionStore store;
@@ -117,7 +121,7 @@ final class KvLeases {
         end(response, count);
     }
 
-    /** Starts the pulse if it has stopped. Also stores its term, if that is not known yet. */
+    /** Starts the pulse if it has stopped. Also stores the current term, if the pulse had stopped or no term is stored yet. */
     private void keepPulse(final CommittedCommand command) {
         final boolean hasStopped = timers().expiryMs(PULSE) == Timers.NOT_SCHEDULED;
         if (hasStopped) {
@@ -139,7 +143,7 @@ final class KvLeases {
             store(TERM, timers().expiryTerm());
         }
         if (hasLostTime) {
-            // Up to one more pulse may be lost, because it is not known when the last leader stopped.
+            // Count from the previous pulse, because the old leader may have stopped at any time after it.
             store(LOST, lostMs() + nowMs - pulseMs + PULSE_MS);
         }
         if (id != PULSE) {
@@ -237,7 +241,7 @@ final class KvLeases {
         }
     }
 
-    /** Returns the timers of the node. Commands for leases need a command version that has timers. */
+    /** Returns the timers of the node. They are never null here, because every command version with leases also has timers. */
     private Timers timers() {
         return Objects.requireNonNull(timers);
     }

@@ -9,11 +9,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock that this client holds, or a leadership that it has won. It is renewed in the background until it is closed.
+ * A lock that this client holds, or a leadership that it has won. The lease of the lock is renewed in the background until the lock is
+ * closed.
  *
- * <p>The lock with the name N is held by the oldest key that begins with {@code N/}. Each client creates such a key with a lease of its own,
- * and then waits until all older ones are gone. If a client disappears, its lease ends and its key is deleted. Locks of etcd work in the same
- * way.
+ * <p>The lock with the name N is held by the oldest key that begins with {@code N/}. Each client creates a key with this prefix and with
+ * its own lease. Then the client waits until all older keys are deleted. If a client disappears, its lease ends and its key is deleted.
+ * Locks of etcd work in the same way.
  *
  * <p>A client can lose a lock without noticing it at once, for example during a long pause of its process. So the resource that the lock
  * protects must check the {@link #token}. For keys of this store, add {@link #isHeld} to each transaction.
@@ -119,7 +120,8 @@ public final class KvLock implements AutoCloseable {
     }
 
     /**
-     * Returns whether the lock is known to be lost. If this is false, the lock may still be lost, and the client has not noticed it yet.
+     * Returns whether the lock is known to be lost. False does not prove that the client holds the lock: the client may not have noticed
+     * the loss yet.
      */
     public boolean isLost() {
         return renewal.isLost();

@@ -40,8 +40,8 @@ public final class KvLockKeys {
     }
 
     /**
-     * Returns the read that finds the previous client in the queue. The client waits until this key is deleted, and then reads again. It
-     * holds the lock if there is no such key. A release thus wakes one client.
+     * Returns the read that finds the previous client in the queue. The client waits until the previous client's key is deleted, and then
+     * reads again. If the read finds no key, the client holds the lock. So a release wakes only one client.
      *
      * @param token create revision of the client's key
      */
@@ -54,8 +54,8 @@ public final class KvLockKeys {
     }
 
     /**
-     * Returns a read of a client's own key. There is no record if it was deleted, for example because its lease has ended. A client must check this
-     * after it has waited.
+     * Returns a read of a client's own key. The read finds no record if the key was deleted, for example because its lease has ended. A
+     * client must do this read after it has waited for the lock.
      *
      * @param token create revision of the key
      */

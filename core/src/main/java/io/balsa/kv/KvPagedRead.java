@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread at a time.
  */
 public final class KvPagedRead {
-    /** Maximum number of attempts if the revision of the first part cannot be read any more. */
+    /** Maximum number of attempts. An attempt fails if the revision of its first part can no longer be read. */
     private static final int MOST_ATTEMPTS = 10;
 
     private final KvRead read;
-    /** Number of changes of the revision that the read sees, 0 for all. */
+    /** The read sees only this many changes of its revision; 0 means all changes. */
     private final long changeCount;
 
     private final List<KvRecord> records = new ArrayList<>();
@@ -34,7 +34,7 @@ public final class KvPagedRead {
     /** Whether the value of the last record is not complete yet. */
     private boolean isValueCut;
 
-    /** Creates the read of all records. */
+    /** Starts a read at its first record. */
     public KvPagedRead(final KvRead read) {
         this.read = read;
         revision = read.revision();
@@ -44,15 +44,15 @@ public final class KvPagedRead {
     /**
      * Continues a result that may contain only a part of the records.
      *
-     * @param read reads the same records
-     * @param first the result
-     * @param revision revision of its records
+     * @param read a read that selects the same records as the result
+     * @param first the result to continue
+     * @param revision revision of the records in the result
      */
     public KvPagedRead(final KvRead read, final KvRecords first, final long revision) {
         this(read, first, revision, 0);
     }
 
-    /** Continues a result from inside a transaction, after a number of its changes. */
+    /** Continues the result of an operation in a transaction. The read sees the first {@code changeCount} changes of the transaction. */
     KvPagedRead(final KvRead read, final KvRecords first, final long revision, final long changeCount) {
         this.read = read;
         this.changeCount = changeCount;
@@ -107,7 +107,7 @@ public final class KvPagedRead {
             try {
                 return new KvPagedRead(read).run(queries);
             } catch (final KvException e) {
-                // If another node continues a local read, it may be behind.
+                // A later part of a local read can go to another node, which may not have the revision yet.
                 final boolean isLost = e.status() == KvStatus.COMPACTED || e.status() == KvStatus.FUTURE_REVISION;
                 if (!isLost || read.revision() > 0 || attempt == MOST_ATTEMPTS) {
                     throw e;
@@ -137,8 +137,8 @@ public final class KvPagedRead {
     }
 
     /**
-     * Adds the next bytes of the last value. If one transaction has both set and replaced the value, a read of its whole revision does not
-     * find it. The value then stays truncated.
+     * Adds the next bytes of the last value. If one transaction has both set and replaced the value, a read at that revision does not find
+     * the value. The value then stays truncated.
      */
     private void addToValue(final List<KvRecord> same) {
         final int last = records.size() - 1;

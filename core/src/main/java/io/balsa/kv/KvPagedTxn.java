@@ -7,8 +7,9 @@ import java.util.List;
 /**
  * Completes the result of a transaction whose records did not fit into one response.
  *
- * <p>An operation sees the changes of the operations before it, but not those of later ones. So the rest of its records is read from the
- * history, at the same position inside the revision. Each put is one change, and each deleted key is one change.
+ * <p>An operation sees the changes of the operations before it, but not the changes of later operations. So its remaining records are read
+ * from the history, at the operation's position among the changes of the revision. Each put is one change, and each deleted key is one
+ * change.
  *
  * <p>The caller runs all {@link #reads} to their end, and then calls {@link #result}.
  *
@@ -49,7 +50,7 @@ public final class KvPagedTxn {
         }
     }
 
-    /** Returns a read for each executed put, delete and read. If a result is complete already, its read has no query. */
+    /** Returns a read for each executed put, delete and read. If a result is complete already, its read sends no query. */
     public List<KvPagedRead> reads() {
         return List.copyOf(reads);
     }

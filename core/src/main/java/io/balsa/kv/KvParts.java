@@ -4,7 +4,7 @@ import io.balsa.kv.store.RevisionStore;
 import io.balsa.statemachine.Timers;
 import org.jspecify.annotations.Nullable;
 
-/** A store and the classes that work on it. A snapshot replaces all of them together. Threading: the state machine's thread. */
+/** A store and the classes that work on it. Loading a snapshot replaces all of them together. Threading: the state machine's thread. */
 final class KvParts {
     final RevisionStore store = new RevisionStore();
     final KvAlarms alarms = new KvAlarms(store);

@@ -7,15 +7,15 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * The data with which the store checks a password. It does not contain the password itself.
+ * The data with which the store checks a password. The data does not contain the password itself.
  *
- * <p>A client derives a key from the password, which is slow on purpose, and sends this key. The store only computes a short hash of it. So
- * a login costs the nodes almost nothing. The key is as secret as the password, so the connection must be encrypted.
+ * <p>A client derives a key from the password, and sends this key. The derivation is slow on purpose. The store only computes a fast hash
+ * of the key. So a login costs the nodes almost nothing. The key is as secret as the password, so the connection must be encrypted.
  *
  * <p>Ownership: the arrays must not change.
  *
  * @param salt random bytes, different for each user
- * @param iterations work to derive the key
+ * @param iterations number of iterations to derive the key
  * @param verifier hash of the key
  */
 public record KvPassword(byte[] salt, int iterations, byte[] verifier) {

@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Finds out which keys a request reads and writes, and whether a user may do this.
+ * Finds out which keys a request reads and writes, and whether a user has the rights for them.
  *
  * <p>A transaction needs the rights for all its operations, even for operations that are not executed. Otherwise, a user could learn about
  * keys from the refusal.
@@ -31,7 +31,8 @@ final class KvPermits {
         final KvRange range = KvRange.key(bytes(request.buffer(), request.keyOffset(), request.keyLength()));
         return switch (request.operation()) {
             case KvRequestLayout.PUT, KvRequestLayout.DELETE -> rights.allows(user, range, true);
-            // The response says how long the value is, or whether it is as expected.
+            // These writes also need the right to read: the response shows the length of the value, or whether the
+            // value is as expected.
             case KvRequestLayout.APPEND,
                     KvRequestLayout.COMPARE_VERSION,
                     KvRequestLayout.COMPARE_VALUE,
@@ -76,7 +77,7 @@ final class KvPermits {
         final KvRange range = range(item);
         final boolean isWrite = kind != KvItemLayout.READ;
         final boolean isRead = !isWrite || item.has(KvItemLayout.WITH_PREVIOUS);
-        // When the lease ends, its other keys are deleted, too.
+        // A put with a lease needs the right to write all keys of that lease, because they are deleted together.
         return (!isWrite || rights.allows(user, range, true))
                 && (!isRead || rights.allows(user, range, false))
                 && (kind != KvItemLayout.PUT || ownsLease(rights, user, item.number(), true));
@@ -84,7 +85,7 @@ final class KvPermits {
 
     /**
      * Returns whether a user may read or write all keys of a lease. There may be very many keys, and each put with the lease needs this
-     * check. So the check skips all keys that the same permission covers.
+     * check. So after one permitted key, the check skips all other keys that the same permission covers.
      */
     private boolean ownsLease(final KvRights rights, final String user, final long leaseId, final boolean isWrite) {
         int length = leaseId == 0 ? 0 : store.leases().nextKey(leaseId, key, 0);

@@ -31,7 +31,7 @@ public final class KvPut implements KvOperation {
         return new KvPut(key, NONE, KvItemLayout.KEEP_VALUE);
     }
 
-    /** Attaches the key to a lease: it is deleted when the lease ends. 0 means no lease. */
+    /** Attaches the key to a lease: the key is deleted when the lease ends. 0 means no lease. */
     public KvPut lease(final long id) {
         leaseId = id;
         return this;

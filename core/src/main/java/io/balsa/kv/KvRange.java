@@ -29,7 +29,8 @@ public record KvRange(byte[] from, byte[] to, boolean isOneKey) {
 
     /** Returns all keys from {@code from} up to but excluding {@code to}. */
     public static KvRange between(final byte[] from, final byte[] to) {
-        // An empty end would mean that there is no upper bound, but no key is before the empty one.
+        // No key is less than an empty end, so the range is empty. But in this record, an empty end means "no upper
+        // bound", so use another empty range.
         return to.length == 0 ? new KvRange(new byte[1], new byte[1], false) : new KvRange(from, to, false);
     }
 

@@ -7,9 +7,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Reads the records of a range, either as a query of its own or within a transaction.
  *
- * <p>A response contains as many records as fit. If {@link KvRecords#isCut} is true, continue with the same read at {@link #revision}
- * {@link KvRecords#revision} and {@link #after} the last key. All parts then show the same revision. To continue a read of a transaction,
- * use {@link KvPagedTxn}.
+ * <p>A response contains as many records as fit. If {@link KvRecords#isCut} is true, send the same read again with two changes. Set
+ * {@link #revision} to {@link KvRecords#revision}, and set {@link #after} to the last key. All parts then show the same revision. To
+ * continue a read of a transaction, use {@link KvPagedTxn}.
  *
  * <p>Threading: one thread until it is encoded. Ownership: arrays are not copied and must not change.
  */
@@ -52,7 +52,7 @@ public final class KvRead implements KvOperation {
         return this;
     }
 
-    /** Sorts the records. Records that compare equal are in the order of their keys. */
+    /** Sorts the records. Records with an equal sort value are ordered by key. */
     public KvRead sortedBy(final KvSort sort, final boolean isDescending) {
         order = sort.ordinal() | (isDescending ? KvItemLayout.DESCENDING : 0);
         return this;
@@ -101,7 +101,7 @@ public final class KvRead implements KvOperation {
         return toQuery(0);
     }
 
-    /** @param changeCount number of changes of the revision that the read sees, 0 for all */
+    /** @param changeCount the read sees only this many changes of its revision; 0 means all changes */
     byte[] toQuery(final long changeCount) {
         final byte[] bytes = new byte[KvRequestLayout.HEADER_LENGTH + length()];
         final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
@@ -118,7 +118,7 @@ public final class KvRead implements KvOperation {
         return (flags & (KvItemLayout.KEYS_ONLY | KvItemLayout.COUNT_ONLY)) == 0;
     }
 
-    /** Returns the read that continues after records that were already read, at the revision of the first part. */
+    /** Returns a read of the remaining records, at the revision of the first part. */
     KvRead continued(final long firstRevision, final List<KvRecord> records) {
         final KvRead rest = new KvRead(range);
         System.arraycopy(options, 0, rest.options, 0, OPTIONS);

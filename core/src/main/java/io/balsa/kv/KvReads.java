@@ -22,7 +22,7 @@ final class KvReads {
         sorted = new KvSortedReads(cursor);
     }
 
-    /** Returns whether the revision of a read can be read, and the reason if not. */
+    /** Returns OK if the revision of a read is available, and otherwise the reason for the rejection. */
     KvStatus check(final KvItem read) {
         final long revision = read.number();
         if (revision > store.revision()) {
@@ -73,7 +73,7 @@ final class KvReads {
         results.endResult(flags, count, store.revision());
     }
 
-    /** Returns the number of keys in a range now. */
+    /** Returns the current number of keys in a range. */
     long count(final KvItem range) {
         store.show(cursor, Long.MAX_VALUE);
         return countShown(range);
@@ -103,7 +103,7 @@ final class KvReads {
         return 0;
     }
 
-    /** Returns whether all keys of a condition fulfil it. */
+    /** Returns whether a condition holds for all keys in its range. */
     boolean isFulfilled(final KvItem condition) {
         store.show(cursor, Long.MAX_VALUE);
         final DirectBuffer buffer = condition.buffer();
@@ -124,7 +124,7 @@ final class KvReads {
         return true;
     }
 
-    /** Returns whether the bounds of a read include a record. */
+    /** Returns whether a record is within the revision bounds of a read. */
     static boolean isWanted(final KvItem read, final RecordView entry) {
         return isWithin(entry.modRevision(), read, KvRead.MIN_MOD_REVISION, KvRead.MAX_MOD_REVISION)
                 && isWithin(entry.createRevision(), read, KvRead.MIN_CREATE_REVISION, KvRead.MAX_CREATE_REVISION);

@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
  * @param hasMore whether records were omitted because of the read's limit
  * @param isCut whether the response had no space for all records. To get the remaining records, read again after the last key, see
  *     {@link KvRead}. For the result of a transaction, use {@link KvClient#complete}
- * @param records the records that were read; for a put or a delete, the previous ones if they were requested
+ * @param records the records that were read; for a put or a delete, the previous records if they were requested
  */
 public record KvRecords(long revision, long count, boolean hasMore, boolean isCut, List<KvRecord> records)
         implements KvResult {

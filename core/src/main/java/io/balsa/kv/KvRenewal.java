@@ -6,12 +6,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Creates a lease and renews it in the background until it is closed. Then the lease ends, and its keys are deleted.
+ * Creates a lease and renews it in the background. Closing this object ends the lease and deletes its keys.
  *
  * <p>Threading: any thread. A separate thread renews the lease.
  */
 public final class KvRenewal implements AutoCloseable {
-    /** The lease is renewed after this fraction of its time to live, so two renewals may fail. */
+    /** Number of renewals per time to live, so that the lease survives a failed renewal. */
     private static final int SHARE = 3;
 
     private final KvClient client;

@@ -31,7 +31,7 @@ final class KvRequest {
     /**
      * Wraps and validates a request.
      *
-     * @param version the active command version; an operation of a later version is unknown, as in older releases
+     * @param version the active command version. An operation of a later version is treated as unknown, as older releases treat it
      * @return {@link KvStatus#OK}, or the reason why the request is invalid; the accessors are then undefined
      */
     KvStatus wrap(final DirectBuffer source, final int offset, final int length, final int version) {
@@ -126,7 +126,7 @@ final class KvRequest {
         return operation >= KvRequestLayout.TRANSACTION && operation != KvRequestLayout.GET;
     }
 
-    /** Returns an operation of {@link KvRequestLayout}. */
+    /** Returns the operation, a constant of {@link KvRequestLayout}. */
     int operation() {
         return operation;
     }

@@ -8,9 +8,9 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Encodes requests in the format of {@link KvRequestLayout}, and returns their length in bytes.
  *
- * <p>Does not check the lengths of key and value: the store rejects invalid requests. Does not allocate.
+ * <p>The methods do not check the lengths of key and value, because the store rejects invalid requests. They do not allocate.
  *
- * <p>Threading: stateless. Ownership: the buffers stay the caller's.
+ * <p>Threading: stateless. Ownership: the caller keeps the buffers.
  */
 public final class KvRequestEncoder {
     private KvRequestEncoder() {}
@@ -18,7 +18,7 @@ public final class KvRequestEncoder {
     /**
      * Encodes any request except a {@link KvRequestLayout#COMPARE_VALUE}.
      *
-     * @param operation one of {@link KvRequestLayout}, which defines the argument, key and value of each operation
+     * @param operation a constant of {@link KvRequestLayout}, which defines the argument, key and value of each operation
      */
     public static int encode(
             final MutableDirectBuffer target,

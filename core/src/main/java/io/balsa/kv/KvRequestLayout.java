@@ -56,11 +56,11 @@ public final class KvRequestLayout {
     public static final int COMMAND_VERSION = 5;
     /** First command version in which changes have revisions. */
     static final int REVISIONS_SINCE = 2;
-    /** First command version in which the user of a session has rights. */
+    /** First command version in which a request gets the rights of its session's user. */
     static final int SESSION_USERS_SINCE = 3;
     /** First command version in which clients can raise alarms. */
     static final int ALARMS_SINCE = 4;
-    /** First command version in which leases are extended at each change of leader, however short. */
+    /** First command version in which leases are extended at each change of leader, even if the change is very fast. */
     static final int LEASE_TERMS_SINCE = 5;
     /** First command version in which a read can show the state inside a transaction. */
     static final int INNER_READS_SINCE = 5;
@@ -145,8 +145,8 @@ public final class KvRequestLayout {
     private KvRequestLayout() {}
 
     /**
-     * Returns the command version that introduced an operation. This includes queries, because a client can send one as a command. Releases
-     * that do not know an operation do not check its contents.
+     * Returns the command version that introduced an operation. Queries have a version, too, because a client can send a query as a
+     * command. Releases that do not know an operation do not check its contents.
      */
     static int sinceVersion(final int operation) {
         return switch (operation) {

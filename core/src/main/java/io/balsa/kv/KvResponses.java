@@ -45,7 +45,7 @@ public final class KvResponses {
         return KvStatus.of(KvResponseLayout.status(response, 0));
     }
 
-    /** @param revision revision in the response, which some messages contain */
+    /** @param revision the revision in the response; some error messages show it */
     static KvException failure(final KvStatus status, final long revision) {
         final String message =
                 switch (status) {

@@ -6,8 +6,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Writes results in the layout of {@link KvResultLayout}. It reserves space for the headers of all results, so a response is never too
- * long: records that do not fit are omitted.
+ * Writes results in the layout of {@link KvResultLayout}. The writer first reserves space for the headers of all results, and omits records
+ * that do not fit. So a response is never too long.
  *
  * <p>Threading: the state machine's thread. Ownership: the response is borrowed until {@link #finish}.
  */
@@ -35,7 +35,7 @@ final class KvResultWriter {
         return used + headers <= target.capacity();
     }
 
-    /** Begins the result of an operation. Its records follow. Returns its offset. */
+    /** Begins the result of an operation. The caller adds the records next. Returns the offset of the result. */
     int beginResult(final int operation) {
         limit += KvResultLayout.RESULT_HEADER_LENGTH;
         start = used;
@@ -46,7 +46,7 @@ final class KvResultWriter {
     }
 
     /**
-     * Adds a record. If a result has no record yet and the value does not fit, its first bytes are added.
+     * Adds a record. If the value of a result's first record does not fit, only the first bytes of the value are added.
      *
      * @param valueFrom offset of the first value byte
      * @return false if the record does not fit

@@ -46,7 +46,7 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
         roles = new TreeMap<>(roles);
     }
 
-    /** Returns these rights with a new or changed user, or without this user if it is null. */
+    /** Returns these rights with a new or changed user. If {@code user} is null, deletes the user. */
     public KvRights withUser(final String name, final @Nullable User user) {
         final Map<String, User> changed = new TreeMap<>(users);
         if (user == null) {
@@ -112,8 +112,8 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
     }
 
     /**
-     * Returns how far a user may read or write, starting at a given key: the end of the permitted range. The result is empty if there is no
-     * upper bound, and null if the given key is not permitted.
+     * Returns the end of the range that a user may read or write, starting at a given key. The result is empty if there is no upper bound,
+     * and null if the given key is not permitted.
      */
     byte @Nullable [] allowedTo(final String userName, final byte[] key, final boolean isWrite) {
         final User user = users.get(userName);

@@ -10,8 +10,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts the records of a read. It visits the whole range, and keeps only the first records in the requested order, as many as fit into the
- * response. If keys are sorted by value, the values must fit, too.
+ * Sorts the records of a read. The sort visits the whole range. It keeps only the first records in the requested order, as many as fit into
+ * the response. In a sort by value, the values count towards this limit even if the read returns only keys.
  *
  * <p>Threading: the state machine's thread. Ownership: buffers are borrowed for the call.
  */
@@ -21,7 +21,7 @@ final class KvSortedReads {
 
     private final RecordCursor cursor;
 
-    /** @param number the property to sort by, if it is a number; otherwise {@code value} */
+    /** @param number the property to sort by, if it is a number. A sort by value uses {@code value} instead */
     private record Candidate(long number, byte[] value, byte[] key, int length) {}
 
     KvSortedReads(final RecordCursor cursor) {

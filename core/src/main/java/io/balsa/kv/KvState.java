@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * @param revision revision of the newest change
  * @param compactedRevision oldest revision that can be read, -1 if no history was ever discarded
- * @param firstRecorded all changes since this revision are in the history
+ * @param firstRecorded the history contains all changes from this revision on
  * @param keyCount number of keys
  * @param usedBytes memory of the contents and the history, in bytes
  * @param historyBytes length of the history, in bytes

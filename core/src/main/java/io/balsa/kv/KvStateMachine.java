@@ -26,12 +26,11 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link KvRequestLayout} and {@link KvResponseLayout} define requests and responses. An invalid request changes nothing, and gets
  * the same response on every replica.
  *
- * <p>{@code -XX:MaxDirectMemorySize} limits the memory of the store, see {@link #canTake}. A command that is committed despite the
- * limit is still applied, and may exceed it.
+ * <p>{@code -XX:MaxDirectMemorySize} limits the memory of the store, see {@link #canTake}. A committed command is always applied, even if
+ * the store then exceeds the limit.
  *
- * <p>Threading: one thread at a time. Ownership: buffers are borrowed until the method returns. The response writer needs a capacity
- * of at least {@link KvResponseLayout#MIN_CAPACITY} bytes. Errors: when the machine has no memory left, an {@link OutOfMemoryError}
- * stops the node.
+ * <p>Threading: one thread at a time. Ownership: buffers are borrowed until the method returns. The response writer needs a capacity of at
+ * least {@link KvResponseLayout#MIN_CAPACITY} bytes. Errors: when the host has no memory left, an {@link OutOfMemoryError} stops the node.
  */
 public final class KvStateMachine implements TimedStateMachine {
     private final KvRequest request;
@@ -60,7 +59,7 @@ public final class KvStateMachine implements TimedStateMachine {
         return KvRequestLayout.REVISIONS_SINCE;
     }
 
-    /** {@inheritDoc} Leases last longer by this time. */
+    /** {@inheritDoc} Each lease gets this much extra time. */
     @Override
     public int timeStepMs() {
         return KvLeases.TIME_STEP_MS;
@@ -116,9 +115,9 @@ public final class KvStateMachine implements TimedStateMachine {
 
     /**
      * {@inheritDoc} Rejects a command if {@code -XX:MaxDirectMemorySize} leaves no room for it and for the commands still to be applied.
-     * Deletes need memory only for their history. They can still be accepted when puts are rejected, and they are always accepted if the
-     * history is short. Compactions are always accepted. Logins are always accepted, too, because a user may have to log in to compact. To
-     * make room, compact the history, remove keys, or restart the node with a higher limit.
+     * Deletes need memory only for their history. So the store can still accept deletes when it rejects puts. If the history is short,
+     * deletes are always accepted. Compactions are always accepted. Logins are always accepted, too, because a user may have to log in to
+     * compact. To make room, compact the history, remove keys, or restart the node with a higher limit.
      */
     @Override
     public boolean canTake(final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
@@ -150,10 +149,11 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     private boolean hasRoom(final long commandBytes) {
-        // Release the memory of compacted changes now. If the store is full, there may be no later command that does
-        // this.
+        // Release the memory of compacted changes now. If the store is full, there may be no later command that
+        // releases it.
         parts.store.release(room.isFull());
-        // A compaction keeps the changes of its own revision. Only a later revision lets the next compaction free them.
+        // A compaction keeps the changes of its own revision. The next compaction can free them only if there is a
+        // later revision. So even a full store accepts a short put that creates this revision.
         return room.isFor(parts.store.current(), commandBytes)
                 || (parts.store.compactedRevision() == parts.store.revision()
                         && room.isPaidForBy(parts.store.historyBytes(), commandBytes));
@@ -203,7 +203,7 @@ public final class KvStateMachine implements TimedStateMachine {
         parts.access.checkAdministrator(user, credentials, timers == null ? 0 : timers.timeMs());
     }
 
-    /** Returns the current parts. A snapshot replaces them. */
+    /** Returns the current parts. Loading a snapshot replaces them. */
     KvParts parts() {
         return parts;
     }
@@ -224,16 +224,17 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     /**
-     * Sets the listener for new revisions. It gets the newest revision, and one call can cover several changes. The apply thread calls it,
-     * so it must be fast. A local query that starts afterwards sees this revision.
+     * Sets the listener for new revisions. The listener gets the newest revision, and one call can cover several changes. The listener must
+     * be fast, because it runs on the apply thread. A local query that starts afterwards sees this revision.
      */
     public void listen(final LongConsumer listener) {
         revisionListener = listener;
     }
 
     /**
-     * Lets the watches of this node continue after a compaction, if they are fewer than this many bytes of changes behind. The store keeps
-     * these changes in memory. A leader whose store is full releases them. The default is 0. Any thread may call this.
+     * Sets how far a watch on this node may lag, in bytes of changes. A watch with a smaller lag continues after a compaction. For this
+     * purpose, the store keeps the compacted changes in memory. A leader whose store is full releases them. The default is 0. Any thread
+     * may call this.
      */
     public void allowWatchLag(final long bytes) {
         watchLagBytes = bytes;
@@ -258,7 +259,7 @@ public final class KvStateMachine implements TimedStateMachine {
         return parts.store.reservedBytes();
     }
 
-    /** {@inheritDoc} It covers all keys, values and versions, so it reads the whole store. */
+    /** {@inheritDoc} The hash covers all keys, values and versions, so this method reads the whole store. */
     @Override
     public long stateHash() {
         return new StoreHash().of(parts.store);

@@ -22,7 +22,10 @@ public enum KvStatus {
     LEASE_NOT_FOUND(8),
     /** There is a lease with this id already; nothing was changed. */
     LEASE_EXISTS(9),
-    /** Even without records, the results of the transaction are larger than a response; nothing was changed. */
+    /**
+     * Even without records, the results of the transaction are larger than a response. Also used for too many renewals in one command, and
+     * for too many alarms. Nothing was changed.
+     */
     TOO_MANY_OPERATIONS(10),
     /** The request needs a user; nothing was changed. */
     USER_REQUIRED(11),

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class KvTokens {
     /** Time after which a user must log in again. */
     static final long LIFETIME_MS = 12 * 60 * 60 * 1000;
-    /** Maximum number of tokens. If there are more, the oldest one becomes invalid. */
+    /** Maximum number of tokens. At this limit, a new login makes the oldest token invalid. */
     static final int MOST = 10_000;
 
     private static final byte FIRST_BYTE = 't';

@@ -8,9 +8,9 @@ import org.agrona.DirectBuffer;
 /**
  * Executes transactions, see {@link KvTxn}.
  *
- * <p>First, the conditions of all nested transactions are evaluated. They see the state before the transaction, so this determines which
- * operations will be executed. Then these operations are checked. If any of them is impossible, the whole transaction is rejected. The
- * state changes only after all checks have passed.
+ * <p>First, the conditions of all nested transactions are evaluated. They see the state before the transaction. So it is known in advance
+ * which operations will be executed. Then these operations are checked. If any of them is impossible, the whole transaction is rejected.
+ * The state changes only after all checks have passed.
  *
  * <p>Threading: the state machine's thread. Ownership: buffers are borrowed for the call.
  */
@@ -19,7 +19,7 @@ final class KvTransactions {
     private final KvReads reads;
     private final KvResultWriter results;
     private final KvItem item = new KvItem();
-    /** For each transaction, in the order of their bytes, whether its conditions are fulfilled. */
+    /** The chosen branch of the transaction and of each nested transaction, in the order of execution. */
     private final KvDecisions decisions = new KvDecisions();
 
     private long version;
@@ -102,7 +102,7 @@ final class KvTransactions {
         }
     }
 
-    /** Returns whether all operations of a kind that will be executed are possible, and the reason if not. */
+    /** Checks the operations of one kind in the chosen branches. Returns OK, or the reason why an operation is impossible. */
     private KvStatus check(final DirectBuffer buffer, final int block, final int kind) {
         final boolean isThen = decisions.next();
         int at = firstOperation(buffer, block, isThen);
@@ -121,7 +121,7 @@ final class KvTransactions {
 
     private KvStatus check(final KvItem operation) {
         if (operation.kind() == KvItemLayout.READ) {
-            // Without history, the state before the transaction is lost as soon as it changes something.
+            // Without history, the state before the transaction is lost as soon as the transaction changes something.
             return operation.number() > 0 && !store.limits().keepSomething()
                     ? KvStatus.COMPACTED
                     : reads.check(operation);

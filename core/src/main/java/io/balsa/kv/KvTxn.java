@@ -50,7 +50,7 @@ public final class KvTxn implements KvOperation {
         return this;
     }
 
-    /** Encodes a transaction that only reads as a query to the store. A query is not written to the log. */
+    /** Encodes a read-only transaction as a query to the store. A query is not written to the log. */
     public byte[] toQuery() {
         return toCommand();
     }

@@ -7,9 +7,9 @@ import org.agrona.DirectBuffer;
 /**
  * The result of a transaction.
  *
- * @param revision newest revision after the transaction; for a nested transaction, the revision directly after that one
+ * @param revision newest revision after the transaction; for a nested transaction, the revision at its own end
  * @param isThen whether all conditions were fulfilled, so that the operations of {@link KvTxn#then} were executed
- * @param results one per executed operation, in the same order
+ * @param results one result per executed operation, in the same order
  */
 public record KvTxnResult(long revision, boolean isThen, List<KvResult> results) implements KvResult {
     /**

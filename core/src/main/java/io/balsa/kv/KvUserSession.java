@@ -35,7 +35,8 @@ final class KvUserSession {
     /**
      * Returns a function that sends queries with the rights of the user.
      *
-     * @param way sends a query. If its node is behind and does not know the login yet, the query is repeated as a linearizable one
+     * @param way sends a query. If the answering node is behind and does not know the login yet, the query is repeated as a linearizable
+     *     query
      */
     UnaryOperator<byte[]> reader(final UnaryOperator<byte[]> way) {
         final UnaryOperator<byte[]> newest = through(queries);

@@ -8,8 +8,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and changes the users and roles of the store. As soon as the rights are enabled, only users with the role {@link KvRights#ROOT} may do
- * this.
+ * Reads and changes the users and roles of the store. As soon as the rights are enabled, only users with the role {@link KvRights#ROOT} may
+ * read or change them.
  *
  * <p>The encoded rights must fit into a command and into a response, see {@code max.command.bytes} and {@code max.response.bytes}.
  *
@@ -23,7 +23,7 @@ public final class KvUsers {
     public record Version(KvRights rights, long number) {}
 
     /**
-     * Creates an object without a connection of its own.
+     * Creates an object that sends its requests through the given functions.
      *
      * @param commands executes a command and returns its response
      * @param queries executes a linearizable query and returns its response
@@ -56,10 +56,10 @@ public final class KvUsers {
     /**
      * Changes the rights. If another client changes them at the same time, the change is computed again.
      *
-     * @param change returns the new rights for the current ones; it may throw an exception to cancel the change
-     * @return how often the rights were changed
-     * @throws KvException with {@link KvStatus#PERMISSION_DENIED} if the new rights are enabled, and no user has the role {@link KvRights#ROOT} and
-     *     a password. The rights could then never be changed again
+     * @param change computes the new rights from the current rights; it may throw an exception to cancel the change
+     * @return the total number of changes of the rights so far
+     * @throws KvException with {@link KvStatus#PERMISSION_DENIED} if the new rights are enabled, but no user has both the role
+     *     {@link KvRights#ROOT} and a password. No client could then change the rights again
      */
     public long change(final UnaryOperator<KvRights> change) {
         while (true) {
@@ -79,8 +79,8 @@ public final class KvUsers {
     }
 
     /**
-     * The store accepts new rights only if the current rights have not changed since the client read them. So two clients cannot each
-     * delete one of the last two users.
+     * Checks that a root user with a password remains. The client can check this, because the store rejects a change that is based on
+     * outdated rights. So two clients cannot each delete one of the last two root users.
      */
     private static KvRights checked(final KvRights rights) {
         if (rights.isEnabled()
@@ -105,7 +105,7 @@ public final class KvUsers {
     }
 
     /**
-     * Sets the password of a user, who keeps the current roles. Creates a missing user without roles.
+     * Sets the password of a user, who keeps the current roles. If the user does not exist, creates it without roles.
      *
      * @param password the new password; null for a user who cannot log in, and needs a certificate
      */

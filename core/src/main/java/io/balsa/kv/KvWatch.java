@@ -16,15 +16,18 @@ public final class KvWatch implements AutoCloseable {
     /** First revision that the watcher has not received yet. */
     private volatile long nextRevision;
     /**
-     * The group of watches with the same range. It is set only while this watch is up to date and shares the query for new changes. Owned
-     * by the hub.
+     * The group of watches with the same range. The field is set only while this watch is up to date and shares the query for new changes.
+     * Owned by the hub.
      */
     volatile @Nullable KvWatchGroup group;
 
-    /** Whether the watcher has refused changes and not asked for them again. Owned by the hub. */
+    /** Whether the watcher has refused changes and has not called {@code resume} yet. Owned by the hub. */
     boolean isPaused;
 
-    /** Whether the first revision was not compacted at the start. Only then may the watch get compacted changes. Owned by the hub. */
+    /**
+     * Whether the first revision of the watch was still available when the watch started. Only then may the watch get compacted changes.
+     * Owned by the hub.
+     */
     boolean hasStarted;
 
     KvWatch(
@@ -40,9 +43,13 @@ public final class KvWatch implements AutoCloseable {
         this.watcher = watcher;
     }
 
-    /** Returns a revision up to which the watcher has received all changes. It advances even while nothing changes in the watched range. */
+    /**
+     * Returns a revision up to which the watcher has received all changes. This revision advances even while nothing changes in the watched
+     * range.
+     */
     public long revision() {
-        // Read this first: a watch that falls behind leaves its group before the hub's revision advances.
+        // Read the hub's revision before the group: a watch that falls behind leaves its group before the hub's
+        // revision advances.
         final long common = hub.revision();
         return group == null ? nextRevision - 1 : Math.max(nextRevision - 1, common);
     }

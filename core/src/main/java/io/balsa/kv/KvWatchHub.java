@@ -16,11 +16,11 @@ import java.util.function.UnaryOperator;
  *
  * <pre>
  *   new changes, read once ---> KvWatchIndex ---> all watchers that are up to date
- *   older changes, read for each position ---> the others, until they are up to date, too
+ *   older changes, read for each position ---> watchers that are behind, until they are up to date
  * </pre>
  *
- * <p>For each watcher, the hub stores only a position in the history. Changes are never queued for it, so a slow watcher uses no memory and
- * does not delay the others.
+ * <p>For each watcher, the hub stores only a position in the history. Changes are never queued for a watcher, so a slow watcher uses no
+ * memory and does not delay the others.
  *
  * <p>If a query fails, for example because the cluster has no leader, the hub tries again. A watcher never misses a change silently. If the
  * store has discarded the change, the watcher gets {@link KvWatcher#onCompacted}.
@@ -43,7 +43,7 @@ public final class KvWatchHub implements AutoCloseable {
     /** Next revision for the watchers that are up to date. */
     private volatile long nextRevision;
 
-    /** Set before the hub reads changes, so each later change causes a wake-up. */
+    /** Whether there are watches. The field is set before the hub reads changes, so each later change causes a wake-up. */
     private volatile boolean hasWatches;
 
     private volatile boolean isClosed;
@@ -75,8 +75,8 @@ public final class KvWatchHub implements AutoCloseable {
     }
 
     /**
-     * Starts a watch like {@link #watch}, at a revision that the caller knows is not compacted yet. A compaction directly afterwards does
-     * not end it, see {@link KvStateMachine#allowWatchLag}.
+     * Starts a watch like {@link #watch}. The caller must know that the first revision is not compacted yet. A compaction directly after
+     * this call does not end the watch, see {@link KvStateMachine#allowWatchLag}.
      */
     public KvWatch watchUncompacted(
             final KvRange range, final long fromRevision, final boolean withPrevious, final KvWatcher watcher) {
@@ -91,7 +91,7 @@ public final class KvWatchHub implements AutoCloseable {
         return watch;
     }
 
-    /** The store would reject each query for an invalid range, and the watcher would wait forever. */
+    /** Rejects an invalid range at once. Otherwise, the store would reject each query of the watch, and the watcher would wait forever. */
     private static void check(final KvRange range) {
         final int length = Math.max(range.from().length, range.to().length);
         if (length > KvRequestLayout.MAX_KEY_LENGTH || (range.isOneKey() && length == 0)) {
@@ -157,7 +157,7 @@ public final class KvWatchHub implements AutoCloseable {
         }
     }
 
-    /** Reads new changes once for all watchers that are up to date. Returns whether there were any. */
+    /** Reads new changes once for all watchers that are up to date. Returns whether the hub has made progress. */
     private boolean follow() {
         if (current.isEmpty()) {
             return false;
@@ -166,12 +166,13 @@ public final class KvWatchHub implements AutoCloseable {
         try {
             part = reader.read(current.hull(), nextRevision, current.isPreviousWanted(), true);
         } catch (final KvException e) {
-            // The user may not read the keys between the ranges.
+            // The shared query also covers the keys between the watched ranges. The user may lack the rights for those
+            // keys.
             isShared &= e.status() != KvStatus.PERMISSION_DENIED;
             if (isShared && e.status() != KvStatus.COMPACTED) {
                 throw e;
             }
-            // Each watcher finds out for itself whether it has missed a change.
+            // Each watcher now gets its own query, which shows whether that watcher has missed a change.
             new ArrayList<>(current.groups())
                     .forEach(group -> List.copyOf(group.watches).forEach(this::fallBehind));
             return true;
@@ -215,7 +216,7 @@ public final class KvWatchHub implements AutoCloseable {
             try {
                 hasWorked |= !watches.isEmpty() && catchUp(watches);
             } catch (final KvException e) {
-                // The other watchers continue. The rejected ones continue as soon as their user has the rights.
+                // The other watchers continue. The rejected watchers continue as soon as their user has the rights.
                 LOG.log(System.Logger.Level.DEBUG, "the store rejects a watch; trying again", e);
             }
         }
@@ -265,7 +266,7 @@ public final class KvWatchHub implements AutoCloseable {
         return hasMoved;
     }
 
-    /** Delivers changes that the watcher has not received yet. Returns false if it refuses them. */
+    /** Delivers changes that the watcher has not received yet. Returns false if the watcher refuses them. */
     private static boolean offer(final KvWatch watch, final List<KvChange> changes, final long next) {
         final long first = watch.nextRevision();
         final List<KvChange> missing =

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the watches of a key among many. Watches with the same range share a {@link KvWatchGroup}.
+ * Finds the watches whose ranges contain a key. Watches with the same range share a {@link KvWatchGroup}.
  *
  * <p>The bounds of all ranges divide the keys into segments. Each segment knows the groups that cover it, so a key is found in log n steps.
  *
@@ -40,7 +40,7 @@ final class KvWatchIndex {
         return groups.values();
     }
 
-    /** Returns whether a watch wants the records before its changes. */
+    /** Returns whether at least one watch wants the previous record of each change. */
     boolean isPreviousWanted() {
         return previousWanted > 0;
     }
@@ -64,7 +64,8 @@ final class KvWatchIndex {
             final byte[] end = KvCoverage.end(group.range);
             from = from == null || Arrays.compareUnsigned(group.range.from(), from) < 0 ? group.range.from() : from;
             to = Arrays.compareUnsigned(end, to) > 0 ? end : to;
-            // The store rejects an end that is longer than any key. The range of one very long key has such an end.
+            // The store rejects an end that is longer than any key. The end of a one-key range is one byte longer than
+            // the key, so it can be too long.
             isBounded &= end.length > 0 && end.length <= KvRequestLayout.MAX_KEY_LENGTH;
         }
         return new KvRange(Objects.requireNonNull(from), isBounded ? to : new byte[0], false);
@@ -121,7 +122,8 @@ final class KvWatchIndex {
     /** Removes a bound that no group needs any more. Otherwise, watches of more and more keys would fill the memory. */
     private void join(final byte[] key) {
         final Map.Entry<byte[], List<KvWatchGroup>> before = segments.lowerEntry(key);
-        // The groups of all segments are in the order in which they were added, so equal sets are equal lists.
+        // Each segment lists its groups in the order in which they were added. So two segments with the same groups
+        // have equal lists.
         if (before != null && before.getValue().equals(segments.get(key))) {
             segments.remove(key);
         }

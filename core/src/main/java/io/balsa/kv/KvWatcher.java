@@ -5,9 +5,10 @@ import java.util.List;
 /** Receives the changes of a range. The calls come one after the other, from the thread of the {@link KvWatchHub}. They must not block. */
 public interface KvWatcher {
     /**
-     * Receives the next changes, in their order, in whole revisions. No change is left out or repeated.
+     * Receives the next changes in order. Each call contains only whole revisions. No change is left out or repeated.
      *
-     * @param revision all changes up to this revision have been received, including those outside the range
+     * @param revision the watcher now has all changes of its range up to this revision, which can be higher than the revision of the last
+     *     change
      * @return false if the watcher cannot take the changes now. It gets them again after {@link KvWatch#resume}
      */
     boolean onChanges(List<KvChange> changes, long revision);
@@ -20,8 +21,8 @@ public interface KvWatcher {
     void onCompacted(long oldestRevision);
 
     /**
-     * Returns whether the watcher would accept changes now. If not, its older changes are not read until {@link KvWatch#resume}. This saves many
-     * queries if many watchers are busy.
+     * Returns whether the watcher would accept changes now. If the watcher is behind and not ready, the hub reads no changes for it until
+     * {@link KvWatch#resume}. This saves many queries if many watchers are busy.
      */
     default boolean isReady() {
         return true;

@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 /**
  * Decides whether the store may grow, and logs when it becomes full and when it has room again.
  *
- * <p>A part of the memory is reserved for the other parts of the node. An open snapshot also needs memory, because the store copies pages
- * before it changes them. Threading: one owner.
+ * <p>Some memory is reserved for the rest of the node. An open snapshot also needs memory, because the store copies pages before it changes
+ * them. Threading: one owner.
  */
 final class StoreRoom {
     private static final System.Logger LOG = System.getLogger("io.balsa.kv");
@@ -49,8 +49,8 @@ final class StoreRoom {
                             + " usedBytes="
                             + store.usedBytes() + ", limitBytes="
                             + StateMemory.limitBytes());
-            // Unused direct buffers count as used until they are collected. A node allocates so little that this might
-            // never happen.
+            // Unused direct buffers count as used until they are collected. A node allocates so little that a garbage
+            // collection might never start by itself.
             System.gc();
         } else if (isFull && room > Math.max(reservedBytes, missedBytes)) {
             isFull = false;
@@ -71,13 +71,13 @@ final class StoreRoom {
 
     /**
      * Returns whether a history is long, and commands with this total length need only a small part of the reserve. Discarding the history
-     * then frees more memory than they use.
+     * then frees more memory than the commands use.
      */
     boolean isPaidForBy(final long historyBytes, final long commandBytes) {
         return historyBytes > reservedBytes / 4 && MOST_GROWTH * commandBytes <= reservedBytes / 8;
     }
 
-    /** Returns whether the store has rejected a command, and has not got much memory back since. */
+    /** Returns whether the store has rejected a command, and is still short of memory. */
     boolean isFull() {
         return isFull;
     }

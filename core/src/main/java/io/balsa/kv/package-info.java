@@ -20,7 +20,7 @@
  *     KvTxnResult    its results: KvRecords of KvRecord
  *     KvPagedRead    a read that needs several responses
  *     KvPagedTxn     the records of a transaction that did not fit into its response
- *     KvItemLayout, KvResultLayout   their bytes
+ *     KvItemLayout, KvResultLayout   byte layouts of transactions and results
  *     KvWatchHub     passes changes to many KvWatcher instances
  *     KvUsers        changes users and roles; KvLogin proves who a client is
  *     KvLock         locks and elections, with a lease that KvRenewal renews; KvLockKeys describes their keys
@@ -33,8 +33,9 @@
  * log index of its last change. A client can make any read-modify-write safe by comparing the version.
  *
  * <p>Each transaction that changes something also has a revision: 2 for the first one, 3 for the second, and so on. The store can keep
- * earlier revisions, which clients can read. Revisions begin with command version 2. Until all members of a cluster support that version,
- * the store behaves as in earlier releases.
+ * earlier revisions, which clients can read. A <em>record</em> is a key with its value, its revisions and its lease. The <em>history</em>
+ * is the list of kept changes. Revisions need command version 2. Until all members of a cluster support that version, the store behaves as
+ * in earlier releases.
  */
 @NullMarked
 package io.balsa.kv;

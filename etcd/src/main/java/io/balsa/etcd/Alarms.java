@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists, raises and disarms alarms. The store keeps the alarms that clients have raised. The node's own alarm lasts as long as its cause,
- * such as a full disk.
+ * Lists, raises and disarms alarms. The store keeps the alarms that clients have raised. A node also has an alarm of its own while it
+ * rejects writes, for example because its disk is full.
  */
 final class Alarms {
     private final RaftNode node;
@@ -61,7 +61,7 @@ final class Alarms {
                 .thenApply(response -> answer(response, List.of(request.memberId())));
     }
 
-    /** Sends no command for an alarm that the store does not have: a full disk would reject it. */
+    /** Sends a command only if the store has this alarm. A node with a full disk would reject an unnecessary command. */
     private CompletableFuture<AlarmResponse> disarm(final StoreAccess access, final AlarmRequest request) {
         return raised().thenCompose(list -> request.alarm() == AlarmType.NOSPACE
                         && KvAlarmLayout.decodeList(list).contains(request.memberId())

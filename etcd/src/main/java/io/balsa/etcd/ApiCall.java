@@ -22,8 +22,8 @@ interface ApiCall<A> {
     default void markReadOnly() {}
 
     /**
-     * Declares that a unary call may wait for an unlimited time, and does not keep its request in memory meanwhile. Such a call ends at the
-     * deadline of its client. Only the handler may call this, before it returns.
+     * Declares that a unary call may wait for an unlimited time, and does not keep its request in memory meanwhile. The call then ends at
+     * the deadline of its client. Only the handler may call this method, and only before the handler returns.
      */
     default void expectLongWait() {}
 
@@ -39,7 +39,10 @@ interface ApiCall<A> {
     /** Returns whether the client has ended the call. */
     boolean isCancelled();
 
-    /** Returns whether the client reads fast enough, so that an answer of about this length will not wait in memory for long. */
+    /**
+     * Returns whether the client reads fast enough for another answer of about this length. If so, the answer will not wait in memory for
+     * long.
+     */
     boolean isReady(long bytes);
 
     /**

@@ -48,7 +48,7 @@ record ApiMethod<Q extends Record, A extends Record>(
                 call -> new UnaryListener<>(call, handler));
     }
 
-    /** Creates a method with many answers, and many requests if the kind says so. */
+    /** Creates a method with many answers. Depending on {@code kind}, the method also has many requests. */
     static <Q extends Record, A extends Record> ApiMethod<Q, A> streaming(
             final String name,
             final MethodDescriptor.MethodType kind,
@@ -60,7 +60,7 @@ record ApiMethod<Q extends Record, A extends Record>(
                 name, kind, List.of(path), MessageType.of(requestType), MessageType.of(answerType), handler);
     }
 
-    /** Returns the answer for a result. If the client ends the call earlier, the result is cancelled. */
+    /** Maps a future result to an answer. If the client ends the call first, the future result is cancelled, too. */
     static <T, A> CompletableFuture<A> cancelling(final CompletableFuture<T> result, final Function<T, A> answer) {
         final CompletableFuture<A> answers = result.thenApply(answer);
         final CompletionStage<A> end = answers;

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port of the gateway. It serves gRPC and, for connections that speak HTTP/1.1, JSON.
+ * The port of the gateway. It serves gRPC over HTTP/2, and JSON over HTTP/1.1.
  *
  * <p>Threading: the threads of the server call the methods of the API, which must not block.
  */
@@ -36,8 +36,8 @@ final class ApiServer implements AutoCloseable {
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
     /**
-     * Requests, answers of streams and unary answers may each use this fraction of the heap. The gateway copies a request twice on its way
-     * to the store.
+     * The heap size divided by this number is the base for three memory limits: for requests, for answers of streams, and for unary
+     * answers. The gateway copies a request twice on its way to the store.
      */
     private static final int HEAP_PARTS = 6;
 

@@ -44,7 +44,7 @@ final class AuthService {
     private final Headers headers;
     private final Executor executor;
 
-    /** @param executor runs the requests: they block, and checking a password is slow */
+    /** @param executor runs the requests on other threads, because they block, and checking a password is slow */
     AuthService(final StoreAccess access, final KvStateMachine store, final Headers headers, final Executor executor) {
         this.access = access;
         this.store = store;
@@ -195,7 +195,9 @@ final class AuthService {
         return RightsChanges.role(readable(users, own -> own.roles().containsKey(role)), role);
     }
 
-    /** Returns the user's own rights if they are enough. Otherwise, returns all rights, which needs the role root. */
+    /**
+     * Returns the user's own rights if they contain the requested user or role. Otherwise, returns all rights, which needs the role root.
+     */
     private static KvRights readable(final KvUsers users, final Predicate<KvRights> isEnough) {
         final KvRights own = users.readOwn();
         return isEnough.test(own) ? own : users.read().rights();

@@ -36,6 +36,6 @@ final class ClusterMessages {
     record MemberPromoteRequest(
             @Field(name = "ID", unsigned = true) long id) {}
 
-    /** Answer to all requests except the one that adds a member. */
+    /** Answer to all requests except the request that adds a member. */
     record MembersResponse(@Nullable ResponseHeader header, List<ClusterMember> members) {}
 }

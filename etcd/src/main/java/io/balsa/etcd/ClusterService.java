@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * The service {@code etcdserverpb.Cluster}: the members of the cluster.
  *
  * <p>The ids of the members are the node ids of Balsa. A node that is not in the settings becomes a learner first. It has no name and no
- * address until it has started and announced one.
+ * address until it has started and announced its address.
  */
 final class ClusterService {
     private static final String NAME = "etcdserverpb.Cluster/";
@@ -201,7 +201,7 @@ final class ClusterService {
                 .thenAccept(members -> {});
     }
 
-    /** Makes a change if the user has the role root. The check reads the rights, which only such users can do. */
+    /** Makes a change if the user has the role root. To check the role, this method reads all rights, which only a root user may do. */
     private <T> CompletableFuture<T> administer(final @Nullable String token, final Function<ClientConfig, T> change) {
         return CompletableFuture.supplyAsync(
                 () -> {

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
 
 /**
- * Computes a hash of all records that this node has at a revision. It is equal on all members that have the same data. The node is read page by
- * page, so it serves other requests meanwhile.
+ * Computes a hash of all records that this node has at a revision. The hash is equal on all members that have the same data. The records
+ * are read page by page, so the node serves other requests meanwhile.
  */
 final class ContentHash {
     private static final int PAGE_RECORDS = 1000;
@@ -27,7 +27,7 @@ final class ContentHash {
     /**
      * Starts the computation.
      *
-     * @param revision the revision, or 0 for the newest one of this node
+     * @param revision the revision, or 0 for the newest revision of this node
      */
     static CompletableFuture<Result> of(final StoreAccess store, final long revision) {
         return new ContentHash(store).readOn(KvRead.of(KvRange.all()), revision, new byte[0]);

@@ -25,9 +25,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Writes the records of the store at one revision to a file that etcd can restore. The history before this revision is not part of it.
+ * Writes the records of the store at one revision to a file that etcd can restore. The file does not contain the history before this
+ * revision.
  *
- * <p>etcd stores its records in the order of their revisions. This store returns them in key order. So they are first written to a
+ * <p>etcd stores its records in the order of their revisions. This store returns them in key order. So the records are first written to a
  * temporary file, and then copied in the order of their revisions.
  *
  * <p>Threading: one thread; the methods block.
@@ -81,7 +82,7 @@ final class DatabaseExport {
                 path, Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE));
     }
 
-    /** Copies all records to a file, and notes their places. Returns the revision that they show. */
+    /** Copies all records to a file, and stores their positions. Returns the revision at which the records were read. */
     private long readRecords(final FileChannel file) throws IOException {
         final MessageType<KeyValue> type = MessageType.of(KeyValue.class);
         byte[] after = new byte[0];
@@ -123,7 +124,8 @@ final class DatabaseExport {
             bucket.add(revision(place.revision, position), bytes.array());
         }
         if (last < revision) {
-            // The newest change was a delete. etcd continues after the last revision that it finds.
+            // The newest change was a delete. Add a delete marker with this revision, because etcd continues after the
+            // last revision in the file.
             final byte[] deleted = ByteBuffer.allocate(REVISION_LENGTH + 1)
                     .put(revision(revision, 0))
                     .put((byte) 't')

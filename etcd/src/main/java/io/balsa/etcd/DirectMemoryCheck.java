@@ -11,14 +11,17 @@ import org.agrona.BufferUtil;
  * Checks at the start that the node has direct memory left for clients. The buffers of connections are allocated later. Without this check,
  * the port would be open, but no request would get an answer.
  *
- * <p>The memory of the store counts as free. A node with a full store must start, so that clients can delete keys.
+ * <p>The check counts the memory of the store as free. A node with a full store must start, so that clients can delete keys.
  *
  * <p>Threading: stateless.
  */
 final class DirectMemoryCheck {
     /** Memory for the buffers of Netty, for a snapshot, and for the first keys. */
     private static final int FIXED_BYTES = 16 << 20;
-    /** Number of buffers for a longest command: two for each connection between the gateways and the leader, in a cluster of five. */
+    /**
+     * Number of buffers that must each hold a command of maximum length. There are two for each connection between the gateways and the
+     * leader, in a cluster of five.
+     */
     private static final int COMMAND_BUFFERS = 10;
 
     private static final int MIB = 1 << 20;
@@ -37,13 +40,14 @@ final class DirectMemoryCheck {
         try {
             access = new NodeStoreAccess(node);
         } catch (final OutOfMemoryError e) {
-            // Java throws this error for threads, too.
+            // Java also throws this error if it cannot create a thread.
             throw StateMemory.freeBytes() < neededBytes
                     ? tooLittle(neededBytes, e)
                     : new IllegalStateException(e.getMessage(), e);
         }
         try {
-            // The node may be loading a snapshot. The size of the store then only grows, so it is read last.
+            // The node may be loading a snapshot. The store then grows, and the free memory shrinks. Read the size of
+            // the store last, so that the sum is never too low.
             final long freeBytes = StateMemory.freeBytes();
             final long missingBytes = neededBytes - store.reservedBytes();
             if (missingBytes > Math.max(0, freeBytes)) {
@@ -59,7 +63,7 @@ final class DirectMemoryCheck {
 
     private static RuntimeException tooLittle(final long neededBytes, final OutOfMemoryError cause) {
         final long limitBytes = StateMemory.limitBytes();
-        // The other half is for the access to the store, and for data.
+        // Advise twice the minimum, to leave memory for the gateway's client of the store, and for data.
         final long advisedMiB = 2 * (limitBytes + neededBytes) / MIB;
         return new IllegalArgumentException(
                 "too little direct memory for clients of etcd: limitBytes=" + limitBytes + ", neededFreeBytes="

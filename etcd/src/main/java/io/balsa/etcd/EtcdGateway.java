@@ -33,7 +33,7 @@ public final class EtcdGateway implements KvGateway {
     /** Maximum time between two checks for changes. It can be long, because the store wakes the hub at each new revision. */
     private static final long MAX_WATCH_PAUSE_MS = 1000;
 
-    /** A watch that is fewer than this many bytes of changes behind survives a compaction. */
+    /** A watch survives a compaction if its lag is below this many bytes of changes. */
     private static final long WATCH_LAG_BYTES = 8 << 20;
 
     /** Creates the gateway; it does nothing until it is started. */

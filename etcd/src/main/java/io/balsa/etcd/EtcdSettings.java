@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Settings of the gateway.
  *
  * @param port port for clients of etcd
- * @param addresses addresses at which clients reach the gateways of the members, by node id; empty if all use the same port
+ * @param addresses addresses at which clients reach the gateways of the members, by node id; empty if all gateways use the same port
  * @param maxRequestBytes maximum length of a request
  * @param maxTxnOperations maximum number of operations in a transaction
  * @param progressIntervalS seconds between notices about the progress of idle watches

@@ -42,7 +42,7 @@ final class GrpcCalls {
         private boolean hasRequest;
         private boolean isReadOnly;
 
-        /** The only answer. It is sent together with the end of the call. */
+        /** The answer of a unary call. It is sent together with the end of the call. */
         private byte @Nullable [] answer;
 
         GrpcCall(final GrpcStream stream, final ApiMethod<Q, A> method) {

@@ -35,19 +35,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offers the methods of the API as JSON over HTTP/1.1, and some pages.
+ * Serves HTTP/1.1: the methods of the API as JSON, and pages such as {@code /health}.
  *
  * <p>Threading: the event loop of the connection; answers come from any thread.
  */
 final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
-    /** Maximum number of requests that wait for the answer of an earlier one. */
+    /** Maximum number of requests that wait for the answer of an earlier request. */
     private static final int MAX_WAITING = 16;
 
     private final Map<String, ApiMethod<?, ?>> methods;
     private final Map<String, Supplier<HttpPage>> pages;
     /** The running call. There is at most one, because answers must have the order of their requests. */
     private @Nullable HttpCall<?, ?> running;
-    /** Requests that the client has sent before it got its answer. */
+    /** Requests that arrived while an earlier call was still running. */
     private final Deque<FullHttpRequest> waiting = new ArrayDeque<>();
 
     /** Creates the handler of one connection. */
@@ -146,7 +146,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         close(context);
     }
 
-    /** Closes the connection after everything that was written before. */
+    /** Closes the connection after all pending writes are sent. */
     private static void close(final ChannelHandlerContext context) {
         context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
@@ -174,7 +174,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
                 .addListener(keepsAlive ? ChannelFutureListener.CLOSE_ON_FAILURE : ChannelFutureListener.CLOSE);
     }
 
-    /** Connects a request with the handler of its method. A method with many answers sends each in a line of its own. */
+    /** Connects a request with the handler of its method. A method with many answers sends one answer per line. */
     private final class HttpCall<Q extends Record, A extends Record> implements ApiCall<A> {
         private final ChannelHandlerContext context;
         private final ApiMethod<Q, A> method;

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * A complete answer over HTTP.
  *
- * @param content the body, in UTF-8, if it is text
+ * @param content the body; text is encoded as UTF-8
  */
 record HttpPage(HttpResponseStatus status, String contentType, byte[] content) {
     static final String JSON = "application/json";

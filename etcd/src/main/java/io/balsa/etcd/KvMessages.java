@@ -4,7 +4,7 @@ import io.balsa.etcd.protobuf.Field;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Messages of the service {@code etcdserverpb.KV}, and those that other services use as well. */
+/** Messages of the service {@code etcdserverpb.KV}, and messages that several services share. */
 final class KvMessages {
     private KvMessages() {}
 

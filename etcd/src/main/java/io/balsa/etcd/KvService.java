@@ -119,7 +119,10 @@ final class KvService {
         return results.thenApply(result -> Results.transaction(request, result, headers.at(result.revision())));
     }
 
-    /** Answers after a linearizable query. Then this node has applied the compaction, even if it is a follower. */
+    /**
+     * Compacts the history, and sends a linearizable query before it answers. After that query, this node has applied the compaction, even
+     * if it is a follower.
+     */
     private CompletableFuture<CompactionResponse> compact(final StoreAccess access, final CompactionRequest request) {
         return access.command(KvHistory.compact(request.revision()))
                 .thenApply(response -> new CompactionResponse(headers.at(KvResponses.revision(response))))
@@ -143,7 +146,7 @@ final class KvService {
                         });
     }
 
-    /** Executes a transaction that only reads. It starts again if its revision is compacted before all parts are read. */
+    /** Executes a transaction that only reads. The transaction is repeated if its revision is compacted before all parts are read. */
     static CompletableFuture<KvTxnResult> read(final StoreAccess access, final KvTxn transaction, final int attempts) {
         return access.query(transaction.toQuery(), ReadMode.LINEARIZABLE)
                 .thenCompose(response -> complete(access, transaction, KvTxnResult.decode(response))
@@ -153,8 +156,8 @@ final class KvService {
     }
 
     /**
-     * Executes a transaction that may write. If its records cannot be read afterwards, the error must not look like a rejection, or the
-     * client would repeat the write.
+     * Executes a transaction that may write. If its records cannot be read afterwards, the error must not look like a rejection. Otherwise,
+     * the client would repeat the write.
      */
     static CompletableFuture<KvTxnResult> write(final StoreAccess access, final KvTxn transaction) {
         return access.command(transaction.toCommand())

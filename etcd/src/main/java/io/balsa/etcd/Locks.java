@@ -28,8 +28,8 @@ import java.util.concurrent.CompletionStage;
  * Acquires and releases locks for clients of etcd. An election is a lock, too: its holder is the leader. {@link KvLockKeys} describes how the
  * clients wait.
  *
- * <p>All calls with the same lease use the same key, even on different nodes. So each call writes the key, and a call that fails deletes the
- * key only if it was the last writer. Otherwise, a cancelled call could release the lock that its retry has acquired.
+ * <p>All calls with the same lease use the same key, even on different nodes. So each call writes the key. A failed call deletes the key
+ * only if no other call has written it since. Otherwise, a cancelled call could release the lock that its retry has acquired.
  *
  * <p>Threading: any thread.
  */
@@ -58,12 +58,12 @@ final class Locks {
     }
 
     /**
-     * Acquires a lock. If the result is cancelled, the client stops waiting, or releases the lock.
+     * Acquires a lock. If the returned future is cancelled, the client leaves the queue. If it has just got the lock, it releases the lock.
      *
      * @param name name of the lock
      * @param leaseId lease of the client, or 0 for a new lease. A client that already waits with this lease keeps its place. A client that
      *     already holds the lock keeps the lock, even if this call fails
-     * @param value value of its key
+     * @param value value of the client's key
      */
     CompletableFuture<ClientKey> acquire(final byte[] name, final long leaseId, final byte[] value) {
         final CompletableFuture<ClientKey> acquired = new CompletableFuture<>();
@@ -79,12 +79,12 @@ final class Locks {
                         .thenApply(response -> KvLeaseLayout.granted(response).id());
     }
 
-    /** Writes the key of a client, and waits for its turn, unless it already holds the lock. */
+    /** Writes the key of a client. Then waits for the client's turn, unless the client already holds the lock. */
     private CompletionStage<Boolean> enter(
             final byte[] name, final long leaseId, final byte[] value, final CompletableFuture<ClientKey> acquired) {
         final KvLockKeys keys = new KvLockKeys(name);
         final byte[] key = keys.key(leaseId);
-        // Only a call that finds its key must visit the whole queue.
+        // Finding the holder visits the whole queue. So do it only if the client's key exists already.
         final KvTxn transaction = KvTxn.create()
                 .then(
                         KvTxn.create()
@@ -161,7 +161,7 @@ final class Locks {
 
     /**
      * Checks that a client still has its key. Otherwise, the next client may hold the lock already. If another call has written the key
-     * since, that call could still delete it. So the key is written again.
+     * since, that call could still delete it. In that case, this method writes the key again.
      */
     private CompletionStage<Void> confirm(final ClientKey own, final long written) {
         final byte[] query = KvLockKeys.own(own.key, own.token).toQuery();

@@ -103,7 +103,7 @@ final class MaintenanceService {
                                 .thenApply(done -> new MoveLeaderResponse(headers.at(0)))));
     }
 
-    /** Returns what this node has applied, even while there is no leader. */
+    /** Returns the state of this node's store. This works even while there is no leader. */
     private CompletableFuture<KvState> state() {
         return store.asGateway().query(KvState.toQuery(), ReadMode.LOCAL).thenApply(KvState::decode);
     }

@@ -35,7 +35,7 @@ final class NodePages {
                                 residentMemory() + MetricsText.of(node.config().nodeId(), node.metrics()))));
     }
 
-    /** Returns the metric that {@code etcdctl check datascale} needs, or an empty text on systems other than Linux. */
+    /** Returns the metric that {@code etcdctl check datascale} needs, or an empty string on systems other than Linux. */
     private static String residentMemory() {
         try {
             final Matcher found = RESIDENT_KIB.matcher(Files.readString(PROCESS_STATUS, StandardCharsets.ISO_8859_1));

@@ -25,10 +25,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends requests to the replicated store through the node of this process. Commands go to the leader, whichever node it is. This node
- * answers the queries, even if it is a follower.
+ * Sends requests to the replicated store through the node of this process. Commands go to the current leader, which may be another node.
+ * This node answers the queries, even if it is a follower.
  *
- * <p>Threading: any thread. Futures complete on the thread of the client, which must not be blocked.
+ * <p>Threading: any thread. Futures complete on the thread of the Balsa client. Callbacks must not block that thread.
  */
 final class NodeStoreAccess implements StoreAccess, AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
@@ -42,7 +42,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
 
     private final RaftNode node;
     private final BalsaClient client;
-    /** Completes when the store keeps its history. */
+    /** Completes when the store's history is turned on. */
     private final CompletableFuture<Void> history = new CompletableFuture<>();
     /** The reason why the store keeps no history yet. */
     private volatile Throwable missingHistory = EtcdError.TIMEOUT.exception();
@@ -58,7 +58,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
                 .build());
     }
 
-    /** Sends a command. It waits until the store keeps its history, as clients of etcd expect. */
+    /** Sends a command. The command first waits until the store's history is turned on, because clients of etcd expect a history. */
     @Override
     public CompletableFuture<byte[]> command(final byte[] command) {
         return history.isDone() ? send(command) : awaitHistory().thenCompose(done -> send(command));
@@ -70,7 +70,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
                 .exceptionallyCompose(timeout -> CompletableFuture.failedFuture(missingHistory));
     }
 
-    /** Makes the store keep its history as soon as there is a leader. Blocks until then, or until the thread is interrupted. */
+    /** Turns on the store's history as soon as there is a leader. Blocks until the history is on, or until the thread is interrupted. */
     void keepHistory() {
         while (!Thread.currentThread().isInterrupted()) {
             try {
@@ -124,7 +124,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
         }
     }
 
-    /** Access to the store before it keeps its history. */
+    /** Access to the store that does not wait until the history is turned on. */
     private record WithoutHistory(NodeStoreAccess store) implements StoreAccess {
         @Override
         public CompletableFuture<byte[]> command(final byte[] command) {

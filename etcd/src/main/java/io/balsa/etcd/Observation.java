@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a client about each new leader of an election, and each new value that a leader proclaims. If the client is slow, it gets only the
- * newest update.
+ * Notifies a client of each new leader of an election, and of each new value that a leader proclaims. If the client is slow, it gets only
+ * the newest update.
  *
  * <p>Threading: any thread.
  */
@@ -25,7 +25,7 @@ final class Observation implements ApiCall.Listener<LeaderRequest>, KvWatcher {
     private final Headers headers;
     private byte[] name = new byte[0];
     private @Nullable KvWatch watch;
-    /** Revision of the last change that the client was told about. */
+    /** Revision of the last change that was sent to the client. */
     private long sentRevision;
 
     private boolean isReading;
@@ -46,7 +46,7 @@ final class Observation implements ApiCall.Listener<LeaderRequest>, KvWatcher {
 
     @Override
     public void onLastRequest() {
-        // The answers go on until the client ends the call.
+        // The answers continue until the client ends the call.
     }
 
     @Override
@@ -78,7 +78,7 @@ final class Observation implements ApiCall.Listener<LeaderRequest>, KvWatcher {
         read();
     }
 
-    /** Reads the current leader, unless this is happening already. */
+    /** Reads the current leader, unless a read is already running. */
     private void read() {
         if (isReading) {
             return;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The changes of users and roles that etcd offers, with the same checks as in etcd.
  *
- * <p>Threading: stateless. Errors: the methods throw the status for the client.
+ * <p>Threading: stateless. Errors: the methods throw an exception with the gRPC status for the client.
  */
 final class RightsChanges {
     private static final Comparator<KvRights.Permission> BY_RANGE = Comparator.comparing(
@@ -141,7 +141,7 @@ final class RightsChanges {
         return new Permission(type, permission.range().from(), end(permission.range()));
     }
 
-    /** Returns the end of a range as etcd writes it. */
+    /** Returns the end of a range in etcd's format. */
     private static byte[] end(final KvRange range) {
         return range.isOneKey() ? new byte[0] : range.to().length == 0 ? new byte[1] : range.to();
     }

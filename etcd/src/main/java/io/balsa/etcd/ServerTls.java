@@ -28,7 +28,7 @@ final class ServerTls {
 
     static final List<String> KEYS = List.of(CERTIFICATE, KEY, AUTHORITIES);
 
-    /** The first protocol that the client offers is used. Clients of gRPC offer only HTTP/2. */
+    /** The server chooses the first protocol in this list that the client also offers. Clients of gRPC offer only HTTP/2. */
     private static final ApplicationProtocolConfig PROTOCOLS = new ApplicationProtocolConfig(
             ApplicationProtocolConfig.Protocol.ALPN,
             ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
@@ -59,7 +59,8 @@ final class ServerTls {
         final Path certificate = file(properties, CERTIFICATE);
         final Path key = file(properties, KEY);
         final boolean checksClients = properties.containsKey(AUTHORITIES);
-        // Without authorities, no client is asked for a certificate. Then it does not matter which one is trusted.
+        // Without authorities, no client is asked for a certificate. Then it does not matter which authority the server
+        // trusts.
         final Path authorities = checksClients ? file(properties, AUTHORITIES) : certificate;
         try {
             return new ServerTls(

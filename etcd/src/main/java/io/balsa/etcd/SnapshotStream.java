@@ -54,7 +54,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
     public void onRequest(final SnapshotRequest request) {
         executor.execute(() -> {
             try {
-                // Only users that may do everything can read the rights.
+                // Check that the user has the role root: only a root user can read all rights.
                 AuthService.users(user).read();
                 start(new DatabaseExport(all).write());
             } catch (final IOException e) {
@@ -72,7 +72,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
 
     @Override
     public void onLastRequest() {
-        // The answer may take long.
+        // Keep the call open, because the answers may take a long time.
     }
 
     @Override

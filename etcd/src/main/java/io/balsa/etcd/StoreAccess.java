@@ -52,7 +52,7 @@ interface StoreAccess {
         return wrapping(this, bytes);
     }
 
-    /** Returns an object that sends the gateway's own queries. These have all rights, but only on this node. */
+    /** Returns an object that sends the gateway's own queries. These queries have all rights, but only on this node. */
     default StoreAccess asGateway() {
         final StoreAccess outer = this;
         return new StoreAccess() {

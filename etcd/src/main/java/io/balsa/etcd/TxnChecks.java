@@ -15,7 +15,7 @@ import java.util.TreeSet;
 /**
  * The checks of a request that etcd makes before it looks at its store.
  *
- * <p>Threading: stateless. Errors: all methods throw the status for the client.
+ * <p>Threading: stateless. Errors: the methods throw an exception with the gRPC status for the client.
  */
 final class TxnChecks {
     private TxnChecks() {}
@@ -82,14 +82,15 @@ final class TxnChecks {
 
     /**
      * Returns the keys and ranges that a list of operations can change. No key may be written twice, or written and deleted, because the
-     * order would then matter. The branches of a nested transaction exclude each other, so they may write the same keys.
+     * order would then matter. Only one branch of a nested transaction is executed, so both branches may write the same keys.
      */
     private static Changes changes(final List<RequestOp> operations) {
         final Changes changes = new Changes(new TreeSet<>(Arrays::compareUnsigned), new ArrayList<>());
         for (final RequestOp operation : operations) {
             final DeleteRangeRequest delete = operation.requestDeleteRange();
             if (delete != null) {
-                // As in etcd, a range without end is not checked: its end, a zero byte, is before the key.
+                // As in etcd, a range without an upper bound is not checked. Its end is a zero byte, so the range
+                // counts as empty here.
                 changes.deleted.add(
                         delete.rangeEnd().length == 0
                                 ? KvRange.key(delete.key())

@@ -28,7 +28,9 @@ final class Watch implements KvWatcher {
     private volatile @Nullable KvWatch position;
     private volatile boolean isIdle;
 
-    /** The highest revision that the client has reached: by the start of the watch, an event, or a notice. Owned by the stream. */
+    /**
+     * The highest revision that the client has reached. The start of the watch, events and progress notices raise it. Owned by the stream.
+     */
     private long knownRevision;
 
     Watch(final WatchStream stream, final long id, final WatchCreateRequest request, final int maxResponseBytes) {
@@ -38,7 +40,7 @@ final class Watch implements KvWatcher {
         this.maxResponseBytes = maxResponseBytes;
     }
 
-    /** Sets the position in the changes. */
+    /** Sets the hub's watch, which tracks the position in the history. */
     void start(final KvWatch newPosition) {
         position = newPosition;
     }
@@ -53,20 +55,20 @@ final class Watch implements KvWatcher {
         return current == null ? 0 : current.revision();
     }
 
-    /** Notes that the client needs no changes up to a revision any more. */
+    /** Records that the client has reached a revision, and no longer needs the changes up to it. */
     void onKnown(final long revision) {
         knownRevision = Math.max(knownRevision, revision);
     }
 
     /**
-     * Returns whether the client may be told this progress. After a reconnect, the client restarts the watch after the revision of the last
-     * notice. So a notice with an older revision would make it get changes twice.
+     * Returns whether a progress notice with this revision may be sent. After a reconnect, the client restarts the watch after the revision
+     * of the last notice. So a notice with an older revision would make the client receive changes twice.
      */
     boolean allowsProgress(final long revision) {
         return revision >= knownRevision;
     }
 
-    /** Returns whether the client wants to know the progress, and got nothing since the last time this was called. */
+    /** Returns whether the client wants progress notices, and has received no event since the previous call. */
     boolean isProgressDue() {
         final boolean wasIdle = isIdle;
         isIdle = true;
@@ -118,7 +120,7 @@ final class Watch implements KvWatcher {
     }
 
     private Event event(final KvChange change, final List<KvChange> all) {
-        // Another watch of the range may want the previous record.
+        // The change may contain a previous record that only another watch has requested.
         final KvRecord previous = request.prevKv() ? beforeRevision(change, all) : null;
         return new Event(
                 change.isDelete() ? EventType.DELETE : EventType.PUT,
@@ -126,7 +128,9 @@ final class Watch implements KvWatcher {
                 previous == null ? null : Translation.keyValue(previous));
     }
 
-    /** If a transaction puts a key and deletes it, etcd shows the record from before the transaction for both. */
+    /**
+     * Returns the record from before the transaction. If a transaction puts a key and deletes it, etcd shows this record for both events.
+     */
     private static @Nullable KvRecord beforeRevision(final KvChange change, final List<KvChange> all) {
         final KvRecord previous = change.previous();
         if (previous == null || previous.modRevision() != change.revision()) {
@@ -140,7 +144,7 @@ final class Watch implements KvWatcher {
                 .previous();
     }
 
-    /** Returns one response, or several if the client accepts parts of a response and the whole would be too long. */
+    /** Returns the responses for the events. There are several only if one response would be too long, and the client accepts fragments. */
     private List<WatchResponse> responses(final List<Event> events, final long revision) {
         final List<WatchResponse> responses = new ArrayList<>();
         int first = 0;

@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Threading: {@link #tick} is called by one thread, and all other methods by any thread.
  */
 final class WatchService {
-    /** A stream ends if the node knows no leader for this number of seconds, so that the client tries another node. */
+    /** If the node knows no leader for this many seconds, it ends the streams that need a leader. Their clients then try another node. */
     private static final int LEADER_TIMEOUT_S = 3;
 
     private final RaftNode node;
@@ -67,7 +67,10 @@ final class WatchService {
         return stream;
     }
 
-    /** Called once a second. Sends the notices and deferred answers about the progress of watches, and ends streams that need a leader. */
+    /**
+     * Called once a second. Sends progress notices, and answers waiting progress requests. If there is no leader, ends the streams that
+     * need one.
+     */
     void tick() {
         seconds++;
         if (node.status().leaderId() != 0) {

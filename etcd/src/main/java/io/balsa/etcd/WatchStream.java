@@ -90,7 +90,10 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         }
     }
 
-    /** Returns why the client may not watch a range, or an empty text. The store checks this when it is asked for future changes. */
+    /**
+     * Returns the reason why the client may not watch a range, or an empty string. To let the store check the rights, this method queries
+     * future changes of the range.
+     */
     private CompletionStage<String> refusal(final WatchCreateRequest request) {
         if (Math.max(request.key().length, request.rangeEnd().length) > KvRequestLayout.MAX_KEY_LENGTH) {
             return CompletableFuture.completedFuture(refusal("InvalidArgument", EtcdError.REQUEST_TOO_LARGE.status()));
@@ -172,16 +175,19 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         }
     }
 
-    /** Answers a request for the progress as soon as all watches allow it. The client applies the answer to each of them. */
+    /** Answers a waiting progress request if all watches allow the revision. The client applies the answer to all watches of the stream. */
     synchronized void answerProgress() {
         if (isProgressRequested) {
             isProgressRequested = !trySendProgress(NO_WATCH, watches.values());
         }
     }
 
-    /** Sends a revision up to which some watches have sent their changes. Returns false if one of them does not allow it yet. */
+    /**
+     * Sends a progress notice with the revision that all given watches have reached. Returns false if a watch does not allow this revision
+     * yet.
+     */
     private boolean trySendProgress(final long id, final Collection<Watch> receivers) {
-        // A watch may start after the newest revision of this node.
+        // Never report more than the newest revision of this node. A watch may start at a future revision.
         final long progress = receivers.stream().mapToLong(Watch::revision).reduce(revision.getAsLong(), Math::min);
         if (!receivers.stream().allMatch(watch -> watch.allowsProgress(progress))) {
             return false;
@@ -195,7 +201,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
      * Sends changes of a watch.
      *
      * @param lastRevision revision of the last event
-     * @param bytes length of their keys and values
+     * @param bytes total length of the keys and values in the events
      * @return false if the client does not read fast enough
      */
     synchronized boolean send(
@@ -234,7 +240,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         return headers;
     }
 
-    /** Tells the client which revision its idle watches have reached, if it wants to know. */
+    /** Sends a progress notice for each idle watch that has requested notices. */
     synchronized void notifyProgress() {
         watches.forEach((id, watch) -> {
             if (watch.isProgressDue()) {
@@ -252,7 +258,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
 
     @Override
     public void onLastRequest() {
-        // The watches go on until the client ends the call.
+        // The watches continue until the client ends the call.
     }
 
     @Override

@@ -10,8 +10,8 @@
  *     ApiCall        one call, over gRPC or HTTP
  *   *Service         the methods of one service of etcd
  *   *Messages        their messages
- *   Translation      requests to the store
- *   Results          answers from the results of the store
+ *   Translation      translates requests of etcd into requests to the store
+ *   Results          translates results of the store into answers of etcd
  *   WatchStream      the watches of one client
  *   Locks            locks and elections
  *   NodeStoreAccess  access to the store, through the node of this process

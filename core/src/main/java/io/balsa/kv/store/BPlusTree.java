@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * out of range; {@link OutOfMemoryError} when there is no memory left.
  */
 public final class BPlusTree implements AutoCloseable {
-    /** Maximum length of a key in bytes: the longest key of the store, plus a number as a prefix. */
+    /** Maximum length of a key in bytes: the longest key of the store, plus eight bytes for a lease id as prefix. */
     public static final int MAX_KEY_LENGTH = 4096 + Long.BYTES;
     /** Version of a key that does not exist; real versions are greater. */
     public static final long NO_VERSION = 0;
@@ -55,7 +55,7 @@ public final class BPlusTree implements AutoCloseable {
         return size;
     }
 
-    /** Returns the sum of the versions of all entries. It is a cheap way to check whether two maps had the same changes. */
+    /** Returns the sum of the versions of all entries. The sum is a cheap way to check whether two maps had the same changes. */
     long versionSum() {
         return versionSum;
     }
@@ -99,12 +99,12 @@ public final class BPlusTree implements AutoCloseable {
         return isAtEntry;
     }
 
-    /** Returns the length of the current key, which must exist, in bytes. */
+    /** Returns the length of the current key in bytes. The key must exist. */
     int keyLength() {
         return PageLayout.keyLength(path.leaf(), path.slot());
     }
 
-    /** Compares the current key, which must exist, with another one, like {@link KeyOrder#compare}. */
+    /** Compares the current key with another key, like {@link KeyOrder#compare}. The current key must exist. */
     int compareKey(final DirectBuffer other, final int offset, final int length) {
         final UnsafeBuffer leaf = path.leaf();
         final int keyOffset = PageLayout.keyOffset(leaf, path.slot());
@@ -173,7 +173,8 @@ public final class BPlusTree implements AutoCloseable {
     }
 
     /**
-     * Sets the value of the key that {@link #seek} was called with. If the old value is in a chain, this chain is not freed: the caller now owns it.
+     * Sets the value of the key that {@link #seek} was called with. If the old value is in a chain, this chain is not freed: the caller now
+     * owns it.
      */
     void set(
             final DirectBuffer key,
@@ -289,7 +290,7 @@ public final class BPlusTree implements AutoCloseable {
         return entryOffset;
     }
 
-    /** Sets the place of the current entry's last change. */
+    /** Sets the place of the current entry's last change: the position of that change in the history. */
     void change(final long place) {
         final UnsafeBuffer leaf = writableLeaf();
         LeafEntry.change(leaf, payload(), place);
@@ -306,7 +307,7 @@ public final class BPlusTree implements AutoCloseable {
         return freeze(memory.freeze());
     }
 
-    /** Returns the part of a store's snapshot that belongs to this tree. The caller must not change the store in between. */
+    /** Returns the part of a store's snapshot that belongs to this tree. The store must not have changed since its memory was frozen. */
     FrozenTree freeze(final FrozenMemory frozen) {
         return new FrozenTree(size, balance.root().copy(), frozen);
     }

@@ -29,7 +29,7 @@ public final class ChangeCursor {
     }
 
     /**
-     * Moves to the first change with at least a given revision.
+     * Moves to the first change whose revision is equal to or higher than the given revision.
      *
      * @param revision the revision, at least {@link RevisionStore#firstUnreleased}
      * @return false if there is none
@@ -68,19 +68,19 @@ public final class ChangeCursor {
         return ChangeLayout.keyLength(page, offset);
     }
 
-    /** Returns whether the key existed before the change, and this earlier revision can still be read. */
+    /** Returns whether the key existed before the change, and the revision before the change can still be read. */
     public boolean hasBefore() {
         return ChangeLayout.has(page, offset, ChangeLayout.HAS_BEFORE) && revision() > store.compactedRevision();
     }
 
-    /** Returns the record before the change, which must exist. It is valid until the cursor moves. */
+    /** Returns the record before the change. The record must exist. The view is valid until the cursor moves. */
     public RecordView before() {
         before.key(page, keyOffset(), keyLength());
         before.entry(page, ChangeLayout.before(page, offset));
         return before;
     }
 
-    /** Returns the record after the change, which must not be a delete. It is valid until the cursor moves. */
+    /** Returns the record after the change. The change must not be a delete. The view is valid until the cursor moves. */
     public RecordView after() {
         records.showBefore(place + 1);
         records.seek(page, keyOffset(), keyLength(), false);

@@ -16,12 +16,13 @@ import org.agrona.MutableDirectBuffer;
  *   +----------+----------+----------+----------+--------+-------+-------+---------+---------------------+
  * </pre>
  *
- * <p>All fields are little endian. {@code previous} is the place of the key's previous change. {@code jump} is the place of an earlier one,
- * {@code span} changes before this one. If the change replaced a {@link LeafEntry}, that entry follows.
+ * <p>All fields are little endian. {@code previous} is the place (the position in the log of changes) of the key's previous change.
+ * {@code jump} is the place of an earlier change of the same key. {@code span} says how many changes of the key that jump goes back. If the
+ * change replaced a {@link LeafEntry}, that entry follows.
  *
- * <p>The jumps are skip pointers that speed up the search for a change. If the previous change and its jump have the same span, this change
- * jumps over both. Otherwise it jumps to the previous change. Changes in the last page always jump to the previous change. So a search
- * among n changes of a key needs about log n steps.
+ * <p>The jumps are skip pointers that speed up the search for a change. To choose its jump, a change follows two jumps from the previous
+ * change. If both have the same span, the change jumps directly to the end of the second one. Otherwise, the change jumps to the previous
+ * change. Changes in the last page always jump to the previous change. So a search among n changes of a key needs about log n steps.
  *
  * <p>Threading: stateless. Ownership: the caller keeps the buffers.
  */
@@ -31,7 +32,7 @@ final class ChangeLayout {
     static final int HAS_BEFORE = 1;
     /** The change has deleted the key. */
     static final int DELETES = 2;
-    /** The chain of the value before the change belongs to the next value, which starts with the same bytes. */
+    /** The value before the change is a prefix of the value after it. Both use the same chain of pages, which the later value owns. */
     static final int SHARES_VALUE = 4;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -49,7 +50,7 @@ final class ChangeLayout {
         return length(keyLength(page, offset), entryLength);
     }
 
-    /** Writes everything before the key. The change jumps to the previous one. */
+    /** Writes everything before the key. The jump points to the previous change of the key. */
     static void put(
             final MutableDirectBuffer page,
             final int offset,

@@ -15,8 +15,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The <em>place</em> of a change is the number of its page and its offset in that page. Later changes have higher places, and no place
  * is used twice. Each change refers to the previous change of its key, see {@link ChangeLayout}.
  *
- * <p>Old changes are discarded (<em>forgotten</em>) in whole pages. This only moves the start of the history. Their memory is released
- * later in small steps. The pages have the same contents on all replicas, so the replicas forget the same changes.
+ * <p>Old changes are discarded (<em>forgotten</em>) in whole pages. Forgetting only moves the start of the history. The memory of forgotten
+ * changes is released later in small steps. The pages have the same contents on all replicas, so the replicas forget the same changes.
  *
  * <p>Threading: one thread. Ownership: buffers are borrowed for the call.
  */
@@ -27,7 +27,7 @@ final class ChangeLog {
     static final long END = Long.MAX_VALUE;
 
     /**
-     * Marks a value whose chain is not known yet while a snapshot is loaded. It belongs to the next value of the key, see
+     * Marks a value whose chain is not known yet while a snapshot is loaded. The chain belongs to the next value of the key, see
      * {@link ChangeLayout#SHARES_VALUE}.
      */
     static final int UNKNOWN_CHAIN = -1;
@@ -44,7 +44,7 @@ final class ChangeLog {
     private final PageArena arena;
     /** Ring of pages, by number. */
     private ChangePage[] pages = newPages(16);
-    /** Numbers of pages. The first one is not 0, so that {@link #NONE} is not a place. */
+    /** Page numbers. They start at 1, so that {@link #NONE} is not a place. */
     private long oldest = 1;
 
     private long firstKept = 1;
@@ -71,7 +71,7 @@ final class ChangeLog {
      * @param flags flags of {@link ChangeLayout}
      * @param previous place of the key's previous change, or {@link #NONE}
      * @param entryLength length of the {@link LeafEntry} that directly follows the key in the buffer; 0 if the key did not exist
-     * @param ownedBytes length of the chain that belongs to the change from now on
+     * @param ownedBytes length of the large value whose chain the change now owns; 0 if there is none
      * @return the place of the change
      */
     long append(
@@ -117,9 +117,9 @@ final class ChangeLog {
     }
 
     /**
-     * Adds the jumps to the changes of a full page. Until then, each one jumps to the previous change of its key. To find a jump, the store
-     * must read two earlier changes, which are often not in a cache. For a whole page, the processor can load these changes in parallel.
-     * During a single put, the processor would have to wait for each load.
+     * Adds the jumps to the changes of a full page. Before this call, each change jumps to the previous change of its key. To find a jump,
+     * the store must read two earlier changes, which are often not in a cache. For a whole page, the processor can load these changes in
+     * parallel. During a single put, the processor would have to wait for each load.
      */
     private void addJumps(final ChangePage full) {
         final UnsafeBuffer page = arena.writable(full.id);
@@ -193,7 +193,7 @@ final class ChangeLog {
         return firstKept < end ? firstKept << OFFSET_BITS : END;
     }
 
-    /** Returns the place of the first change with at least this revision that is not released, or {@link #END}. */
+    /** Returns the place of the first unreleased change with this revision or a higher one. Returns {@link #END} if there is none. */
     long find(final long revision) {
         long low = oldest;
         long high = end;
@@ -262,7 +262,10 @@ final class ChangeLog {
         return ChangeLayout.previous(pageOf(place), offsetOf(place));
     }
 
-    /** Sets the chain of a change. Also sets it in the directly preceding changes of the same key, as long as they share their value. */
+    /**
+     * Sets the chain of a change that shares its value. Then repeats this for the key's previous changes, as long as they share their
+     * value.
+     */
     void shareChain(final long last, final int chain) {
         long place = last;
         while (isHeld(place) && ChangeLayout.has(pageOf(place), offsetOf(place), ChangeLayout.SHARES_VALUE)) {

@@ -1,6 +1,6 @@
 package io.balsa.kv.store;
 
-/** A summary of one page of the {@link ChangeLog}, so that the page need not be read. Threading: one thread. */
+/** A summary of one page of the {@link ChangeLog}, which avoids reading the page itself. Threading: one thread. */
 final class ChangePage {
     /** Number of the page in the {@link PageArena}. */
     int id;
@@ -12,9 +12,9 @@ final class ChangePage {
     long lastRevision;
     /** Time of the last change in milliseconds since 1970, UTC. */
     long lastTimeMs;
-    /** Length of the changes, with the large values that only they refer to. */
+    /** Length of the changes in bytes, including the large values that these changes own. */
     long bytes;
-    /** Whether the page has changes that need cleanup before it can be freed. */
+    /** Whether the page has changes that need cleanup before the page can be freed. */
     boolean needsVisit;
 
     void open(final int pageId) {

@@ -16,7 +16,7 @@ final class EntryHead {
     long changeCount;
     /** Lease that the key is attached to, 0 for none. */
     long leaseId;
-    /** Place of the last change in the {@link ChangeLog}, {@link ChangeLog#NONE} if it was never there. */
+    /** Place of the last change in the {@link ChangeLog}, {@link ChangeLog#NONE} if that change was not recorded. */
     long change;
 
     /** Describes a record that was written before changes had revisions. */

@@ -10,8 +10,8 @@ record FrozenMemory(FrozenPages pages, FrozenPages valuePages) implements AutoCl
     /** Releases the memory that the store keeps only for this snapshot. Has no effect if already closed. */
     @Override
     public void close() {
-        // Release in this order. The store freezes its tree pages first, so if the tree pages are released, the value
-        // pages must already be released.
+        // Release in this order. The next snapshot freezes the tree pages first. If that succeeds, the value pages must
+        // be ready to freeze, too.
         valuePages.release();
         pages.release();
     }

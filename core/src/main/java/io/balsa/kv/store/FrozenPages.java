@@ -15,8 +15,8 @@ import java.util.List;
  *
  * <ul>
  *   <li>This table is a copy, so the arena can extend its own table.
- *   <li>The arena never writes to the memory in this table. It gives a page new memory before the first write
- *       ({@link PageArena#writable}), and also when it reuses a freed page.
+ *   <li>The arena never writes to the memory in this table. The arena gives a page new memory before the first write
+ *       ({@link PageArena#writable}), and also before it reuses a freed page.
  *   <li>The arena reuses the old memory only after it has seen {@link #isReleased}. This is a volatile read of a field that the reader
  *       sets after its last read.
  *   <li>If the arena is closed first, {@link #release} frees the memory.
@@ -58,7 +58,8 @@ final class FrozenPages {
     }
 
     /**
-     * Returns the first page that no longer shares its memory with this snapshot, starting at the given number; negative if there is none.
+     * Returns the first page from the given number on that no longer shares its memory with this snapshot. Returns a negative number if
+     * there is none.
      */
     int nextApart(final int id) {
         return apart.nextSetBit(id);

@@ -9,7 +9,7 @@ package io.balsa.kv.store;
  * @param ageMs maximum age of a change in milliseconds
  */
 public record HistoryLimits(long revisions, long bytes, long ageMs) {
-    /** Keeps no history: only the current records can be read. This is how a store starts, so history costs nothing if it is not used. */
+    /** Keeps no history: only the current records can be read. A new store has these limits, so history costs nothing if it is not used. */
     public static final HistoryLimits NOTHING = new HistoryLimits(0, 0, 0);
     /** Keeps enough history so that a watch survives a short interruption of its connection. */
     public static final HistoryLimits RECENT = new HistoryLimits(Long.MAX_VALUE, 16 << 20, Long.MAX_VALUE);

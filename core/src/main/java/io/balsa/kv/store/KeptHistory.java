@@ -7,8 +7,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Decides which changes of a store are kept.
  *
- * <p>Discarding changes only moves the start of the history. Their memory is released later: each transaction releases a few pages.
- * Until then, a watch that has already started can still read them. Each replica releases its memory at its own pace.
+ * <p>Discarding (<em>forgetting</em>) changes only moves the start of the history. The memory of these changes is released later: each
+ * transaction releases a few pages. Until then, a watch that has already started can still read them. Each replica releases its memory at
+ * its own pace.
  *
  * <p>Threading: the store's thread.
  */
@@ -63,7 +64,7 @@ final class KeptHistory {
         limits = newLimits;
     }
 
-    /** Forgets all changes before a revision, which is after {@link #compactedRevision}. */
+    /** Forgets all changes before a revision. The revision must be higher than {@link #compactedRevision}. */
     void compact(final long toRevision) {
         compactedRevision = toRevision;
         firstRecorded = Math.max(firstRecorded, toRevision);
@@ -80,8 +81,8 @@ final class KeptHistory {
     /**
      * Forgets the changes that exceed a limit.
      *
-     * @param revision the newest one
-     * @param nowMs time of its transaction
+     * @param revision the newest revision
+     * @param nowMs time of the transaction with that revision
      */
     void forgetOld(final long revision, final long nowMs) {
         if (!limits.keepSomething()) {
@@ -106,12 +107,12 @@ final class KeptHistory {
                         || nowMs - page.lastTimeMs > limits.ageMs());
     }
 
-    /** Releases the memory of a few forgotten pages, however recent they are. */
+    /** Releases the memory of a few forgotten pages, without the delay for watches. */
     void releaseRecent() {
         release(0, 0);
     }
 
-    /** Releases the memory of some forgotten pages: as many as were added, and a few more. */
+    /** Releases the memory of some forgotten pages: as many pages as the transaction has added, and a few more. */
     void release(final long addedPages) {
         release(addedPages, limits.keepSomething() ? graceBytes : 0);
     }
@@ -129,7 +130,10 @@ final class KeptHistory {
         }
     }
 
-    /** Frees the large values of the oldest page, and the keys that were deleted there. */
+    /**
+     * Frees the large values of the oldest page. If a key's last change is a delete in this page, also removes the key from the tree of
+     * deleted keys.
+     */
     private void visitForgotten() {
         final ChangePage page = changes.forgotten();
         final UnsafeBuffer bytes = memory.pages().page(page.id);

@@ -9,13 +9,13 @@ import org.agrona.DirectBuffer;
  * <p>Threading: stateless. Ownership: buffers are borrowed for the call.
  */
 public final class KeyOrder {
-    /** Number of key bytes in a head. */
+    /** Number of key bytes in a head. A head is the part of a key that a slot contains. */
     static final int HEAD_LENGTH = Long.BYTES;
 
     private KeyOrder() {}
 
     /**
-     * Returns the first bytes of a key, padded with zeros, as an unsigned number that sorts like these bytes.
+     * Returns the first bytes of a key as an unsigned number that sorts like these bytes. A short key is padded with zeros.
      *
      * @param length length of the key in bytes, at least 0; only the first {@link #HEAD_LENGTH} bytes are used
      */

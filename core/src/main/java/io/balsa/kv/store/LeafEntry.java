@@ -26,7 +26,7 @@ final class LeafEntry {
     static final int HEADER_LENGTH = 56;
     /**
      * Maximum length of key and value together in a leaf, in bytes. A cell has at most this length plus the header, and three such cells
-     * fit into a page. So a page without room for another cell can always be split into two pages that have room.
+     * fit into a page. So after the split of a full page, there is always room for another cell.
      */
     static final int MAX_INLINE_LENGTH = BPlusTree.MAX_KEY_LENGTH;
 

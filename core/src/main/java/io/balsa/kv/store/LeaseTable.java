@@ -44,7 +44,7 @@ public final class LeaseTable {
         return leases.seek(name, 0, Long.BYTES);
     }
 
-    /** Returns the time to live of a lease in milliseconds, 0 if there is no such lease, or it has ended. */
+    /** Returns the time to live of a lease in milliseconds. Returns 0 if the lease does not exist or has ended. */
     public long ttlMs(final long id) {
         return exists(id) && leases.valueLength() > 0 ? leases.version() : 0;
     }
@@ -81,10 +81,10 @@ public final class LeaseTable {
     }
 
     /**
-     * Copies the first key of a lease after a given one.
+     * Copies the first key of a lease that is greater than a given key.
      *
-     * @param target contains the given key, and gets the next one
-     * @param length length of the given key in bytes, 0 to get the first one
+     * @param target contains the given key, and is overwritten with the next key
+     * @param length length of the given key in bytes, 0 to get the first key of the lease
      * @return length of the next key, 0 if there is none
      */
     public int nextKey(final long id, final MutableDirectBuffer target, final int length) {
@@ -106,8 +106,8 @@ public final class LeaseTable {
     }
 
     /**
-     * Returns the lowest id of a lease after a given one, in the order of unsigned numbers; 0 if there is none. No lease has the id 0. Leases
-     * that have ended are omitted.
+     * Returns the lowest lease id above the given id, or 0 if there is none. Ids are compared as unsigned numbers. No lease has the id 0.
+     * Leases that have ended are omitted.
      */
     public long nextId(final long id) {
         putId(id);

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * until {@link #close}. Freed pages are reused before a new chunk is allocated.
  *
  * <p>{@link #freeze} preserves the memory of all pages for a reader. After that, the first write to a page moves the page to a copy of its
- * memory ({@link #writable}). The page keeps its number, so references to it stay valid. Without a reader, this costs one comparison per
- * write.
+ * memory ({@link #writable}). The page keeps its number, so references to it stay valid. Without a reader, the check costs one comparison
+ * per write.
  *
  * <p>Threading: one thread; another one may read {@link FrozenPages}. Ownership: the memory returned by {@link #page} is borrowed until the
  * page is freed or made writable. Errors: {@link OutOfMemoryError} when there is no memory for a new chunk.
@@ -39,7 +39,7 @@ final class PageArena implements AutoCloseable {
     private int pageCount = FIRST_PAGE;
     private int freeHead = NO_PAGE;
     private int usedPages;
-    /** Number of pages whose memory only the snapshot uses, because they were changed or freed after it. */
+    /** Number of pages that were changed or freed after the snapshot was taken. Only the snapshot still uses their old memory. */
     private int frozenPages;
 
     private @Nullable FrozenPages frozen;
@@ -222,7 +222,10 @@ final class PageArena implements AutoCloseable {
         }
     }
 
-    /** Frees all memory. If there is a reader, this happens when it releases its snapshot. No page may be used after this call. */
+    /**
+     * Frees all memory. If there is a reader, the memory is freed when the reader releases its snapshot. No page may be used after this
+     * call.
+     */
     @Override
     public void close() {
         table.clear();

@@ -5,9 +5,9 @@ import org.agrona.DirectBuffer;
 /**
  * Iterates over the records of a store in key order, either the current ones or those at an earlier moment.
  *
- * <p>A moment is identified by the first change after it. A key that has not changed since then has its current record. For any other key,
- * the cursor finds the key's first change after that moment. That change contains the earlier record. A separate tree lists the keys that
- * were deleted after that moment.
+ * <p>The cursor identifies a moment by the first change after that moment. A key that has not changed since then has its current record.
+ * For any other key, the cursor finds the key's first change after that moment. That change contains the earlier record. A separate tree
+ * lists the keys that were deleted after that moment.
  *
  * <p>{@code for (boolean more = cursor.seek(...); more; more = cursor.next())}. After any change of the store, the position is invalid until
  * the next {@link #seek}.
@@ -35,8 +35,8 @@ public final class RecordCursor {
     }
 
     /**
-     * Makes the cursor show the records as they were before a change. {@link ChangeLog#END} shows the current ones. The cursor must then
-     * seek.
+     * Makes the cursor show the records as they were before a change. {@link ChangeLog#END} shows the current records. Call {@code seek}
+     * afterwards.
      */
     void showBefore(final long change) {
         bound = change;
@@ -84,7 +84,7 @@ public final class RecordCursor {
     }
 
     /**
-     * Counts the records from the current one up to a bound, exclusive. The position is then undefined. A bound of length 0 is
+     * Counts the records from the current record up to but excluding a bound. The position is then undefined. A bound of length 0 is
      * greater than all keys.
      */
     public long countTo(final DirectBuffer end, final int offset, final int length) {
@@ -106,7 +106,7 @@ public final class RecordCursor {
         }
     }
 
-    /** Moves to the first key, from the current position on, that existed at the moment shown. */
+    /** Skips the keys that did not exist at the moment that the cursor shows. */
     private boolean settle() {
         while (hasCurrent || hasDeleted) {
             isAtDeleted = hasDeleted

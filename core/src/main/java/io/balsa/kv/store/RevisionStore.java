@@ -11,13 +11,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Each transaction that changes something has a revision, one higher than the previous one. {@link #begin} starts a transaction and
  * {@link #end} ends it. The current records are in one tree. The record that a change replaces goes into the {@link ChangeLog}, where
- * {@link RecordCursor} finds it. A large value moves there without a copy.
+ * {@link RecordCursor} finds it. A large value is not copied: the change takes over its pages.
  *
  * <p>Without {@link #begin}, a change belongs to {@link #FIRST_REVISION} and leaves no history. A store without history forgets each revision
  * as soon as there is a newer one.
  *
- * <p>Threading: one thread; another one may read a {@link FrozenStore}. Ownership: buffers are borrowed for the call. Errors: those of
- * {@link BPlusTree}.
+ * <p>Threading: one thread; another one may read a {@link FrozenStore}. Ownership: buffers are borrowed for the call. Errors: the same as
+ * for {@link BPlusTree}.
  */
 public final class RevisionStore implements AutoCloseable {
     /** Revision of a new store. */
@@ -68,7 +68,7 @@ public final class RevisionStore implements AutoCloseable {
         return history.firstRecorded();
     }
 
-    /** Returns the oldest revision from which a {@link ChangeCursor} still finds all changes. It differs between replicas. */
+    /** Returns the oldest revision from which a {@link ChangeCursor} still finds all changes. This revision can differ between replicas. */
     public long firstUnreleased() {
         return history.firstUnreleased();
     }
@@ -99,7 +99,7 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Makes a cursor show the records as they were at a revision. The cursor must then seek.
+     * Makes a cursor show the records as they were at a revision. Call {@code seek} on the cursor afterwards.
      *
      * @param atRevision the revision, from {@link #compactedRevision} to {@link #revision}
      */
@@ -108,10 +108,10 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Makes a cursor show the records as they were inside a transaction. The cursor must then seek.
+     * Makes a cursor show the records as they were inside a transaction. Call {@code seek} on the cursor afterwards.
      *
      * @param atRevision revision of the transaction, from {@link #firstRecorded} to {@link #revision}
-     * @param changeCount number of its changes that the cursor shows
+     * @param changeCount the cursor shows only this many changes of the transaction
      */
     public void showInside(final RecordCursor cursor, final long atRevision, final long changeCount) {
         long place = changes.find(atRevision);
@@ -129,7 +129,7 @@ public final class RevisionStore implements AutoCloseable {
         pagesBefore = changes.pagesSoFar();
     }
 
-    /** Ends a transaction. If it has changed something, its revision is the newest one now. */
+    /** Ends a transaction. If the transaction has changed something, its revision becomes the newest revision. */
     public void end() {
         if (hasChanged) {
             hasChanged = false;
@@ -177,7 +177,7 @@ public final class RevisionStore implements AutoCloseable {
     /**
      * Appends bytes to the value of a key. If the key does not exist, the bytes become its value. See {@link #put}.
      *
-     * <p>Without bytes, only the version, the revision and the lease change.
+     * <p>If the length is 0, only the version, the revision and the lease change.
      */
     public long append(
             final DirectBuffer key,
@@ -277,7 +277,7 @@ public final class RevisionStore implements AutoCloseable {
         }
     }
 
-    /** Returns whether the store contains only what the first releases know: keys, values and versions. */
+    /** Returns whether the store contains only keys, values and versions, like a store of the first releases. */
     boolean isPlain() {
         return revision == FIRST_REVISION
                 && history.compactedRevision() == NEVER_COMPACTED
@@ -287,8 +287,8 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Returns a hash of revisions, of the numbers of entries, and of their versions. It is very fast, because it does not read the entries.
-     * So it does not cover the bytes of keys and values.
+     * Returns a hash of revisions, of the numbers of entries, and of their versions. This method is very fast, because it does not read the
+     * entries. So the hash does not cover the bytes of keys and values.
      */
     public long quickHash() {
         long hash = StateHash.mix(StateHash.SEED, revision);
@@ -454,7 +454,7 @@ public final class RevisionStore implements AutoCloseable {
                 isInline || (flags & ChangeLayout.SHARES_VALUE) != 0 ? 0 : valueLength);
     }
 
-    /** Returns the last change of a key that does not exist now, and removes the key from the deleted ones. */
+    /** Returns the place of the last change of a deleted key, and removes the key from the tree of deleted keys. */
     private long takeDeleted(final DirectBuffer key, final int offset, final int length) {
         if (deleted.size() == 0 || !deleted.seek(key, offset, length)) {
             return ChangeLog.NONE;

@@ -28,8 +28,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class SlottedPage {
     private static final int NO_SLOT = -1;
     /**
-     * A search reads up to this many slots in their order, to find the first one with the head of the key. The processor then loads them
-     * all at once. A binary search would have to wait for each load in turn.
+     * If a page has at most this many slots, a search reads them in order until it reaches the head of the key. The processor can then load
+     * the slots in parallel. A binary search would have to wait for each load in turn.
      */
     private static final int MOST_SCANNED_SLOTS = 64;
 
@@ -51,7 +51,7 @@ final class SlottedPage {
         return payloadLength(page, slot) == payloadLength;
     }
 
-    /** Returns whether the page has room for a cell with a payload of another length. */
+    /** Returns whether the page has room to change the payload of a cell to this length. */
     static boolean fitsResized(final DirectBuffer page, final int slot, final int payloadLength) {
         return usedLength(page) - payloadLength(page, slot) + payloadLength <= CAPACITY;
     }
@@ -68,7 +68,8 @@ final class SlottedPage {
         }
         final int prefix = prefixLength(page);
         final int slot = length < prefix ? ~0 : searchAfterPrefix(page, prefix, key, offset, length);
-        // Any cell shows the prefix. The caller usually reads this one next, so it costs no extra cache miss.
+        // The prefix can be read from any cell. The caller usually reads this cell next, so it causes no extra cache
+        // miss.
         final int sample = keyOffset(page, slot >= 0 ? slot : Math.max(~slot - 1, 0));
         final int common = KeyOrder.mismatch(page, sample, key, offset, Math.min(prefix, length));
         if (common == prefix) {
@@ -201,7 +202,7 @@ final class SlottedPage {
         }
     }
 
-    /** Moves all cells to the end of the page, without gaps. One cell can get a payload of another length. */
+    /** Moves all cells to the end of the page, without gaps. Can also change the payload length of one cell. */
     private void gather(final UnsafeBuffer page, final int resizedSlot, final int resizedLength) {
         int cell = PAGE_LENGTH;
         for (int slot = 0; slot < count(page); slot++) {

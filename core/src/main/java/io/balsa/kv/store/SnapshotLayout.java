@@ -48,8 +48,8 @@ import org.agrona.MutableDirectBuffer;
  * </pre>
  *
  * <p>All fields are little endian. Records are in key order, so loading them fills the pages of the tree one by one. If a key did not exist
- * before a change, the record of that change has a key but no value. If the value before a change is the beginning of the value after it
- * ({@link ChangeLayout#SHARES_VALUE}), its length is given, but its bytes are omitted.
+ * before a change, the record of that change has a key but no value. The value before a change can be a prefix of the value after it
+ * ({@link ChangeLayout#SHARES_VALUE}). The snapshot then contains only the length of the earlier value.
  *
  * <p>Threading: stateless. Ownership: the caller keeps the buffers.
  */
@@ -146,7 +146,7 @@ final class SnapshotLayout {
         target.putLong(offset + 8, version, ORDER);
     }
 
-    /** Writes the fields after the lengths from a {@link LeafEntry}. */
+    /** Copies the version, the revisions, the change count and the lease from a {@link LeafEntry} into a record. */
     static void putEntry(
             final MutableDirectBuffer target, final int offset, final DirectBuffer page, final int payload) {
         version(target, offset, LeafEntry.version(page, payload));
@@ -156,7 +156,7 @@ final class SnapshotLayout {
         target.putLong(offset + 40, LeafEntry.leaseId(page, payload), ORDER);
     }
 
-    /** Reads the fields after the lengths. */
+    /** Reads the version, the revisions, the change count and the lease of a record. */
     static void readEntry(final DirectBuffer buffer, final int offset, final EntryHead head) {
         head.version = version(buffer, offset);
         head.createRevision = buffer.getLong(offset + 16, ORDER);

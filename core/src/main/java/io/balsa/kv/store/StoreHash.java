@@ -9,7 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Computes a hash of a store's contents. The hash does not depend on how the contents are distributed over pages.
  *
  * <p>The hash covers the entries in key order. For each entry, it covers key length, key, version, value length and value, in words of
- * eight bytes. Revisions and history follow only if the store has any, so that the first releases compute the same hash.
+ * eight bytes. Revisions and history are included only if the store has any. So a store without them has the same hash as in the first
+ * releases.
  *
  * <p>Threading: the tree's thread, which is blocked until the whole store is read.
  */

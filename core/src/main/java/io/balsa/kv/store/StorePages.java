@@ -2,7 +2,7 @@ package io.balsa.kv.store;
 
 /**
  * The memory of a store: pages for its trees and its history, and smaller pages that form the chains of large values. All parts of a store
- * share it, so memory that one of them frees is used by the others.
+ * share this memory, so one part can reuse the pages that another part frees.
  *
  * <p>Threading: one thread; another one may read {@link FrozenMemory}.
  */

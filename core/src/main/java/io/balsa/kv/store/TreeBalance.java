@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Splits full pages, and merges pages that are less than half full. Owns the root of the tree.
  *
- * <p>A page is merged with a neighbour under the same parent if both together fill at most three quarters of a page. The remaining
- * quarter prevents alternating puts and deletes from splitting and merging the same pages again and again.
+ * <p>A page is merged with a neighbour under the same parent if both together fill at most three quarters of a page. A quarter stays free.
+ * Otherwise, alternating puts and deletes would split and merge the same pages again and again.
  *
  * <p>Threading: one thread.
  */
@@ -38,7 +38,7 @@ final class TreeBalance {
 
     /**
      * Does one step to make room in the leaf of a path. Splits the lowest page whose parent has room for another child, or adds a new root
-     * if there is none. The path is invalid afterwards. The caller must seek again, and repeat this call until there is room.
+     * if no parent has room. The path is invalid afterwards. The caller must seek again, and repeat this call until there is room.
      */
     void split(final TreePath path) {
         int step = path.height() - 1;
@@ -80,8 +80,8 @@ final class TreeBalance {
     }
 
     /**
-     * Returns the first slot that moves to the new page. This is the middle by bytes. If entries are inserted in key order, it is near the
-     * end instead, so that the old page stays full.
+     * Returns the first slot that moves to the new page. Normally, this slot divides the bytes of the page in half. If entries are inserted
+     * in key order, the slot is near the end instead, so that the old page stays full.
      *
      * @param least minimum number of slots to move, so that both pages have a key
      */

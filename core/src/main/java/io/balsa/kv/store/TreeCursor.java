@@ -7,8 +7,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Iterates over the entries of a {@link BPlusTree} or {@link FrozenTree} in key order.
  *
- * <p>{@code for (boolean more = cursor.seek(...); more; more = cursor.next())}. After any change of the
- * tree, the position is invalid until the next {@link #seek}.
+ * <p>{@code for (boolean more = cursor.seek(...); more; more = cursor.next())}. After any change of the tree, the position is invalid until
+ * the next {@link #seek}.
  *
  * <p>Threading: the thread of its tree. Ownership: {@link #keyBuffer()} is <em>borrowed</em> until the cursor moves or the tree changes.
  */
@@ -91,8 +91,8 @@ public final class TreeCursor {
     }
 
     /**
-     * Counts the entries from the current one up to a bound, exclusive, and moves to the first entry after them. Reads only one key per
-     * page.
+     * Counts the entries from the current entry up to but excluding a bound. Needs only one search per page. The position is then
+     * undefined.
      *
      * @param length length of the bound in bytes; 0 means no bound
      */

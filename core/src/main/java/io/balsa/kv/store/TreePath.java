@@ -75,7 +75,7 @@ final class TreePath {
         return true;
     }
 
-    /** Moves to the next slot of the leaf, which may not exist. */
+    /** Moves to the next slot of the leaf. The new position may be after the last slot. */
     void nextSlot() {
         positions[height - 1]++;
     }

@@ -17,8 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +---------------+---------------+-------------------------------------+
  * </pre>
  *
- * <p>All fields are little endian. {@code next} is 0 in the last page. {@code last} is valid only in the first page, and makes an append
- * independent of the length of the chain. Every page except the last is full. The length of the value is stored in the leaf.
+ * <p>All fields are little endian. {@code next} is 0 in the last page. {@code last} is valid only in the first page, and lets an append
+ * find the end of the chain at once. Every page except the last is full. The length of the value is stored in the leaf.
  *
  * <p>Threading: one thread. Ownership: buffers are borrowed for the call.
  */

@@ -6,15 +6,15 @@
  * the prefix that all keys of the page share. So a binary search rarely has to read the keys themselves.
  *
  * <p>Pages refer to each other only by number, so a page can be copied or moved unchanged. A page that is less than half full is merged
- * with a neighbour if both together fill at most three quarters of a page. Freed pages are reused before new memory is allocated. So the
- * memory depends only on the largest size of the contents so far, and not on the order of puts and deletes.
+ * with a neighbour. The merge happens only if the result fills at most three quarters of a page. Freed pages are reused before new memory
+ * is allocated. So the memory depends only on the largest size of the contents so far, and not on the order of puts and deletes.
  *
  * <pre>
  *   RevisionStore     the current records, and the history of changes
  *     RecordCursor    iterates over the records at any revision that is kept
  *     ChangeLog       the history: a queue of changes, each with the record before it
- *     KeptHistory     forgets old changes, and releases their memory in small steps
- *     StoreSnapshot, StoreLoader   write and read everything
+ *     KeptHistory     discards ("forgets") old changes, and releases their memory in small steps
+ *     StoreSnapshot, StoreLoader   write and read a snapshot of the whole store
  *   BPlusTree         a map without history: seek, put, append, remove
  *     TreePath        the path from the root to an entry
  *     TreeBalance     splits and merges of pages
@@ -28,8 +28,8 @@
  * </pre>
  *
  * <p>Threading: one thread changes and reads the map. One other thread can read a snapshot ({@link io.balsa.kv.store.FrozenStore}). While
- * it is open, a page is copied before its first change. Without a snapshot, this costs one comparison per page write. The map allocates
- * nothing on the heap once it has enough pages for its contents.
+ * the snapshot is open, a page is copied before its first change. Without a snapshot, the check costs one comparison per page write. The
+ * map allocates nothing on the heap once it has enough pages for its contents.
  */
 @NullMarked
 package io.balsa.kv.store;

@@ -15,7 +15,8 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a moment in an archive of the key-value store into a temporary backup, for {@link ClusterRestore}.
+ * Creates a temporary backup for {@link ClusterRestore} from an archive of the key-value store. The backup has the state at a chosen
+ * moment.
  *
  * <p>Threading: one owner; blocks on the disk.
  */
@@ -66,7 +67,7 @@ final class ArchiveRestore {
             if (time != null) {
                 noteLaterWrites(state, time);
             } else if (state.timeMs() > 0) {
-                // An archive may have failed long ago.
+                // Show the age of the state, because archiving may have stopped long ago.
                 err.println("note: the last write in this state is from " + Instant.ofEpochMilli(state.timeMs()));
             }
             state.write(backup);
@@ -86,8 +87,8 @@ final class ArchiveRestore {
     }
 
     /**
-     * Prints a note if the state may contain later writes. The log does not have a time for each write. If the user's mistake happened
-     * directly after the chosen time, the state may contain it.
+     * Prints a note if the state may contain writes from after the chosen time. The log does not have a time for each write. If the user's
+     * mistake happened directly after the chosen time, the state may contain that mistake.
      */
     private void noteLaterWrites(final ReplayedState state, final Instant time) {
         final Instant latest = Instant.ofEpochMilli(state.timeMs() + stepMs());

@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
 /**
  * Main class of {@code scripts/backup}: backs up a cluster, and creates a new cluster from a backup or an archive.
  *
- * <p>Exit codes: 0 success, and the data read is intact; 1 damage or failure; 2 invalid arguments; 3 success, but the output was lost.
+ * <p>Exit codes: 0 for success, if all data that was read is intact. 1 for damage or a failure. 2 for invalid arguments. 3 if the command
+ * succeeded, but its output was lost.
  */
 @Command(
         name = "backup",

@@ -24,10 +24,10 @@ import java.util.List;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Backs up a running cluster. The backup contains every write that was acknowledged before it started.
+ * Backs up a running cluster. The backup contains every write that was acknowledged before the backup started.
  *
- * <p>One node writes a snapshot. Nodes on this machine are preferred, and followers over the leader. The file is copied from the
- * node's data directory, or over its client port if the node is on another machine. The cluster keeps serving its clients.
+ * <p>One node writes a snapshot. Nodes on this machine are preferred, and followers are preferred to the leader. The file is copied from
+ * the node's data directory, or over its client port if the node is on another machine. The cluster keeps serving its clients.
  *
  * <p>Threading: one owner; blocks.
  */
@@ -40,7 +40,7 @@ final class ClusterBackup {
     private final UserOption user;
     private final PrintWriter err;
 
-    /** @param user requests the snapshot */
+    /** @param user the user who requests the snapshot */
     ClusterBackup(final Disk disk, final UserOption user, final PrintWriter err) {
         this.disk = disk;
         this.user = user;
@@ -138,7 +138,10 @@ final class ClusterBackup {
         return here.isEmpty() ? elsewhere : here;
     }
 
-    /** Returns whether a node's data directory is on this machine. Another node may have a directory with the same path here. */
+    /**
+     * Returns whether a node's data directory is on this machine. Checks the identity in the directory, because another node on this
+     * machine may use the same path.
+     */
     private boolean isHere(final StatusReport status) {
         final Path directory = Path.of(status.dataDirectory());
         if (!Files.isDirectory(directory)) {
@@ -153,7 +156,7 @@ final class ClusterBackup {
         }
     }
 
-    /** Asks the nodes in turn, because a follower may be unable to learn from its leader what was acknowledged. */
+    /** Asks the nodes in turn, because a follower may be unable to get the commit index from its leader. */
     private static SnapshotPromise askForSnapshot(
             final Deque<SnapshotPromise> nodes,
             final long clusterId,
@@ -190,7 +193,7 @@ final class ClusterBackup {
                 if (disk.exists(newest)) {
                     throw e;
                 }
-                // The node replaced the snapshot with a newer one before it could be opened here.
+                // The node replaced the snapshot with a newer one before this process could open the file.
             }
         }
     }

@@ -22,7 +22,7 @@ final class ClusterEtcd {
     private static final String PORT = "etcd.port";
     private static final String ADDRESSES = "etcd.addresses";
 
-    /** The settings of nodes that {@link #ofNode} returns. */
+    /** The keys of the settings that {@link #ofNode} returns. */
     static final List<String> KEYS =
             List.of(PORT, ADDRESSES, "etcd.tls.certificate", "etcd.tls.key", "etcd.tls.authorities");
 
@@ -41,7 +41,7 @@ final class ClusterEtcd {
         }
     }
 
-    /** Returns the address of a node for clients of etcd, or an empty text if it has none. */
+    /** Returns the address of a node for clients of etcd, or an empty string if the node has no such address. */
     static String address(final Path clusterFolder, final Member member) {
         try {
             final String port = exists(clusterFolder)
@@ -54,7 +54,7 @@ final class ClusterEtcd {
     }
 
     /**
-     * Returns the settings of a node; none if its cluster does not serve clients of etcd.
+     * Returns the etcd settings of a node. They are empty if its cluster does not serve clients of etcd.
      *
      * @param serving the members that are not witnesses; each gets a free port
      */

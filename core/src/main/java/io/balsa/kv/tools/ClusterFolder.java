@@ -117,7 +117,7 @@ public abstract sealed class ClusterFolder implements AutoCloseable permits Clus
     }
 
     /**
-     * Asks nodes to shut down and waits for them. Kills those that take too long.
+     * Asks nodes to shut down and waits for them. Kills the nodes that take too long.
      *
      * @return the nodes that had to be killed
      */

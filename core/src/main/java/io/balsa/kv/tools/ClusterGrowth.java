@@ -9,8 +9,9 @@ import java.util.List;
 /**
  * Adds a node to a cluster on this machine, while the cluster serves its clients.
  *
- * <p>The new node announces its address. Nodes with an older protocol read addresses only from their settings. If there is such a node, all
- * nodes are restarted, one at a time. After an interruption, a second call starts from the beginning, with the same new node.
+ * <p>The new node announces its address. Nodes with an older protocol read addresses only from their settings. If the cluster has a node
+ * with an older protocol, all nodes are restarted, one at a time. After an interruption, a second call starts from the beginning, with the
+ * same new node.
  *
  * <p>Threading: one owner; blocks.
  */
@@ -21,7 +22,7 @@ final class ClusterGrowth {
 
     /**
      * @param startTimeout time limit for a node to answer, and for the cluster to elect a leader
-     * @param user adds the node
+     * @param user the user who adds the node
      */
     ClusterGrowth(final Duration startTimeout, final UserOption user, final PrintStream out) {
         this.startTimeout = startTimeout;
@@ -33,7 +34,8 @@ final class ClusterGrowth {
     void grow(final ClusterProcesses before, final boolean isWitness) {
         before.start();
         final int leaderId = before.awaitLeader(startTimeout);
-        // This changes nothing. But if the user may not add nodes, it fails before the folder is changed.
+        // A transfer to the current leader changes nothing. But it fails if the user may not add nodes, and the folder
+        // is not changed yet at this point.
         final ClusterMembers present = new ClusterMembers(before.clientAddresses(), before.clusterId(), user, out);
         present.lead(leaderId);
         if (isWitness && before.joiningId() == 0) {

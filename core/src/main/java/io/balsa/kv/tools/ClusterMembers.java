@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Adds and removes members of a running cluster, and moves its leader. The nodes may be on any machine. Prints a line per step.
+ * Adds and removes members of a running cluster, and transfers its leadership. The nodes may be on any machine. Prints a line per step.
  *
  * <p>Threading: one owner; blocks.
  */
@@ -30,11 +30,11 @@ final class ClusterMembers {
     private final PrintStream out;
 
     /**
-     * Creates the commands for one cluster.
+     * Creates an instance for one cluster.
      *
      * @param addresses client addresses of its nodes, as {@code host:port,host:port}
      * @param clusterId required cluster id of the nodes, 0 for any
-     * @param user requests the changes
+     * @param user the user who requests the changes
      */
     ClusterMembers(final String addresses, final long clusterId, final UserOption user, final PrintStream out) {
         this.addresses = addresses;
@@ -62,7 +62,10 @@ final class ClusterMembers {
         return survey;
     }
 
-    /** Transfers leadership to a node. The members may reach a node that this machine cannot, so the attempt is always made. */
+    /**
+     * Transfers leadership to a node. Tries the transfer even if this machine cannot reach the node, because the members may still reach
+     * it.
+     */
     void lead(final int nodeId) {
         try {
             change(ClusterOperation.LEAD, nodeId, "leads");
@@ -78,7 +81,7 @@ final class ClusterMembers {
         }
     }
 
-    /** Turns on or off the rule that commits need two zones. */
+    /** Sets whether commits need two zones. */
     void twoZones(final boolean isNeeded) {
         out.println((isNeeded ? "commits need two zones: " : "commits need only a majority: ")
                 + ClusterChange.twoZones(administrator(), isNeeded));
@@ -90,8 +93,8 @@ final class ClusterMembers {
     }
 
     /**
-     * Adds a running node, first as a learner, then as a voter when it has caught up. There is no time limit for that. A voter
-     * without the log could prevent the other members from committing entries.
+     * Adds a running node, first as a learner, then as a voter when it has caught up. The node may take any time to catch up. It must catch
+     * up first, because a voter without the log could prevent the other members from committing entries.
      *
      * @throws ClusterException when the node does not answer at any of the addresses
      */
@@ -106,7 +109,7 @@ final class ClusterMembers {
     }
 
     /**
-     * Adds a node that is not running yet as a learner, and returns its settings.
+     * Adds a learner that is not running yet, and returns its settings.
      *
      * @param nodeId id for the new node, 0 for any
      */
@@ -126,8 +129,8 @@ final class ClusterMembers {
     }
 
     /**
-     * Checks whether the leader would accept another witness, before the node is added as a learner. Without a leader of this release, there
-     * is no check until then.
+     * Checks whether the leader would accept another witness. Call this before the node is added as a learner. The check is skipped if
+     * there is no leader, or if the leader runs an older release.
      */
     void checkRoomForWitness() {
         survey().reports().stream()
@@ -151,7 +154,7 @@ final class ClusterMembers {
         return ids.find() ? List.of(ids.group(1).split(" ", -1)) : List.of();
     }
 
-    /** Waits until the node at an address has applied every entry that any node now knows to be committed. Returns its status. */
+    /** Waits until the node at an address has applied the highest commit index that any node reports now. Returns its status. */
     StatusReport awaitCaughtUp(final String address) {
         final long index = survey().reports().stream()
                 .mapToLong(StatusReport::commitIndex)

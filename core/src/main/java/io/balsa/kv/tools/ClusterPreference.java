@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 /**
  * Sets the {@linkplain NodeConfig#preferredLeaders preferred leaders} on all nodes of a cluster on this machine.
  *
- * <p>A node reads its settings only when it starts. So the running nodes are restarted one at a time, and the others serve the clients meanwhile.
+ * <p>A node reads its settings only when it starts. So the running nodes are restarted one at a time, and the other nodes serve the clients
+ * meanwhile.
  *
  * <p>Threading: one owner; blocks.
  *
@@ -22,7 +23,7 @@ record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out
     private static final String KEY = "leader.preferred";
     private static final int NO_NODE = 0;
 
-    /** @param nodeIds the nodes that should lead, the highest priority first; only 0 for none */
+    /** @param nodeIds the nodes that should lead, the highest priority first; a single 0 means no preferred node */
     void prefer(final ClusterProcesses before, final List<Integer> nodeIds) {
         final String value = nodeIds.equals(List.of(NO_NODE)) ? "" : checkedValue(before, nodeIds);
         final List<NodeProcess> running = before.nodes().stream()
@@ -56,13 +57,16 @@ record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out
                 throw new IllegalArgumentException("a witness never leads: node=" + nodeId + "; choose a full node");
             }
         }
-        // The builder throws if a node would reject this list.
+        // The builder throws an exception if a node would reject this list.
         NodeConfig.builder()
                 .preferredLeaders(nodeIds.stream().mapToInt(Integer::intValue).toArray());
         return nodeIds.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
-    /** Only the leader acts on the setting. So a member without it would keep the leadership. */
+    /**
+     * Prints a note for each member outside this folder. Only the leader acts on the setting, so a member without the setting would keep
+     * the leadership.
+     */
     private void reportOtherMembers(final ClusterProcesses cluster, final ClusterSurvey survey, final String value) {
         for (final StatusReport report : survey.reports()) {
             if (cluster.nodes().stream().noneMatch(node -> node.member().nodeId() == report.nodeId())) {

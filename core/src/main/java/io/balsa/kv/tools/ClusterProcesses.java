@@ -142,7 +142,7 @@ public final class ClusterProcesses extends ClusterFolder {
         return joiningId;
     }
 
-    /** Adds a new node to the description, as joining. Changes nothing if there is a joining node already. */
+    /** Adds a new node to the description, and marks it as joining. Changes nothing if there is a joining node already. */
     ClusterProcesses withJoining(final int leastId, final boolean isWitness) {
         if (joiningId != NO_NODE) {
             if (node(joiningId).isWitness() != isWitness) {
@@ -219,14 +219,15 @@ public final class ClusterProcesses extends ClusterFolder {
     }
 
     /**
-     * Returns whether any node is running. A node that answers counts too, because a process in another container is not visible.
+     * Returns whether any node is running. A node also counts as running if it answers, because a process in another container is not
+     * visible.
      */
     public boolean isRunning() {
         return nodes().stream().anyMatch(NodeProcess::isRunning)
                 || nodes().stream().anyMatch(node -> status(node).isPresent());
     }
 
-    /** Starts all nodes that are not running, except a joining one. */
+    /** Starts all nodes that are not running, except a joining node. */
     public void start() {
         nodes().stream().filter(node -> !node.isRunning() && !isJoining(node)).forEach(this::start);
     }
@@ -262,7 +263,7 @@ public final class ClusterProcesses extends ClusterFolder {
     @Override
     NodeProcess restart(final int nodeId, final Duration timeout) {
         final NodeProcess node = node(nodeId);
-        // Do this before the node is stopped, because it could not start again with invalid settings.
+        // Check the settings before the node is stopped. With invalid settings, the node could not start again.
         rewriteSettings(node);
         stop(List.of(node));
         node.start(isJoining(node));
@@ -326,7 +327,7 @@ public final class ClusterProcesses extends ClusterFolder {
         }
     }
 
-    /** @param ports ports to keep; the other members get new ones */
+    /** @param ports ports to keep; members without a port get new ports */
     private ClusterProcesses with(
             final int newJoiningId,
             final List<Member> members,
@@ -375,7 +376,8 @@ public final class ClusterProcesses extends ClusterFolder {
         settings.setProperty("members", membersText());
         settings.setProperty("first.members", firstMembers);
         settings.setProperty("data.dir", NodeConfig.settingOf(node.dataDirectory()));
-        // This only checks. Defaults are not written to the file, so that an older release can also start with it.
+        // This call only checks the settings. Defaults are not written to the file, so that an older release can also
+        // read the file.
         NodeConfig.fromProperties(settings);
         if (!node.isWitness()) {
             settings.putAll(ClusterEtcd.ofNode(

@@ -17,8 +17,8 @@ import picocli.CommandLine.ScopeType;
 /**
  * Main class of {@code scripts/cluster}: runs a cluster of real processes on this machine, and sends requests to it.
  *
- * <p>Exit codes: 0 success; 1 failure, also when a key does not exist or its value is not as expected; 2 invalid arguments; 3 success, but the output was
- * lost.
+ * <p>Exit codes: 0 for success. 1 for a failure, a missing key, or an unexpected value. 2 for invalid arguments. 3 if the command
+ * succeeded, but its output was lost.
  */
 @Command(
         name = "cluster",
@@ -76,7 +76,7 @@ public final class ClusterProgram {
                 new TxnCommand(clients, out),
                 new WatchCommand(clients, out),
                 new HistoryCommand(clients, out),
-                // The options after the name belong to the program.
+                // Options after the lock's name belong to the program that runs under the lock.
                 new CommandLine(new LockCommand(clients, out)).setStopAtPositional(true),
                 new LeaseCommand(clients, out),
                 new UsersCommand(clients, out));
@@ -281,12 +281,15 @@ public final class ClusterProgram {
         return done ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }
 
-    /** Returns the terminal width that the script passes. The script passes none when the output is not a terminal. */
+    /** Returns the terminal width that the script passes. The script passes no width when the output is not a terminal. */
     private static int terminalWidth() {
         return Integer.getInteger("balsa.columns", Integer.MAX_VALUE);
     }
 
-    /** Locks the folder of an existing cluster. Read the cluster afterwards, because another command may still change it. */
+    /**
+     * Locks the folder of an existing cluster. Read the cluster's description only after this call, because another command may change it
+     * until then.
+     */
     private ClusterLock lock() {
         if (!ClusterFolder.existsIn(folder())) {
             throw noCluster(folder());
@@ -307,7 +310,7 @@ public final class ClusterProgram {
      * Finds the cluster of a {@code --dir} option.
      *
      * @param folder null when the option was not given
-     * @throws ClusterException when there is none, or its folder is a copy of a running cluster's folder
+     * @throws ClusterException when the folder has no cluster, or is a copy of a running cluster's folder
      */
     static ClusterFolder findCluster(final @Nullable Path folder) {
         final Path place = folder(folder);
@@ -331,7 +334,9 @@ public final class ClusterProgram {
         return new ClusterMembers(cluster.clientAddresses(), cluster.clusterId(), user, out);
     }
 
-    /** Rejects a node that a whole cluster on this machine does not know. For the folder of a single node, the leader decides. */
+    /**
+     * Rejects an unknown node id if the folder contains a whole cluster. If the folder contains a single node, the leader checks the id.
+     */
     private ClusterMembers membersKnowing(final ClusterFolder cluster, final int nodeId) {
         if (cluster instanceof ClusterProcesses && !cluster.contains(nodeId)) {
             ClusterSurvey.of(cluster).checkKnown(nodeId);
@@ -348,7 +353,10 @@ public final class ClusterProgram {
         return place.toAbsolutePath().normalize();
     }
 
-    /** Returns the work tree, which the scripts pass as a system property. They may pass a link that is deleted while nodes are running. */
+    /**
+     * Returns the work tree, which the scripts pass as a system property. Resolves links, because the scripts may pass a link that is
+     * deleted while nodes are running.
+     */
     private static Path home() {
         final Path home = Path.of(System.getProperty("balsa.home", "")).toAbsolutePath();
         try {

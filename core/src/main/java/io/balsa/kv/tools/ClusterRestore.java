@@ -30,7 +30,7 @@ final class ClusterRestore {
     /**
      * Creates the folder.
      *
-     * @param target the new folder; must be new or empty, and not a mount point, because it is created by a rename
+     * @param target the new folder; must be new or empty. It must not be a mount point, because a rename creates it
      * @param clusterId id of the new cluster; must differ from the id in the backup
      * @param size number of nodes, 1 to {@link ClusterProcesses#MAX_SIZE}
      * @param firstPort first port to try
@@ -108,7 +108,7 @@ final class ClusterRestore {
         }
     }
 
-    /** Follows links, so that the state is written to the disk where it will stay, and the final rename works. */
+    /** Follows links, so that the state is written directly to its final disk. Otherwise, the last rename would fail. */
     private static Path realPath(final Path folder) {
         try {
             return Files.exists(folder) ? folder.toRealPath() : folder;

@@ -21,7 +21,7 @@ final class ClusterStart {
     private final Path folder;
     private final Duration timeout;
     private final PrintStream out;
-    /** Whether nodes may be running although this program has not reported the result of the start yet. */
+    /** True from the start of the first node until this program has reported the result. */
     private volatile boolean isStarting;
 
     ClusterStart(final Path folder, final Duration timeout, final PrintStream out) {
@@ -104,7 +104,7 @@ final class ClusterStart {
         }
     }
 
-    /** Waits until clients of etcd can connect. A node opens the port for them last, and then prints where it serves. */
+    /** Waits until clients of etcd can connect. A node opens the port for these clients last, and then prints its addresses. */
     private void awaitEtcd(final ClusterProcesses cluster, final long deadlineNs) {
         for (final NodeProcess node : cluster.nodes()) {
             final String line = ServerProgram.servesLine(node.member());

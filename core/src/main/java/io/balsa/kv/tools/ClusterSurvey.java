@@ -36,13 +36,16 @@ final class ClusterSurvey {
         }
     }
 
-    /** The nodes of a folder are on this machine, and a frozen one must not delay the answer for long. */
+    /**
+     * Time limit for a node of a folder. It is short, because these nodes are on this machine, and a frozen node must not delay the command
+     * for long.
+     */
     private static final Duration FOLDER_TIMEOUT = Duration.ofSeconds(2);
 
     private final Duration timeout;
     private final List<Node> nodes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
-    /** The answering node with the newest state. Its members are the most recent ones. */
+    /** The answering node with the newest state. Its list of members is the most recent. */
     private @Nullable StatusReport newest;
 
     private Map<Integer, String> otherMembers = Map.of();
@@ -87,7 +90,7 @@ final class ClusterSurvey {
         return survey;
     }
 
-    /** Returns the nodes in the order of the given addresses, or by id if there are further members. */
+    /** Returns the nodes in the order of the given addresses, or sorted by id if the survey has found further members. */
     List<Node> nodes() {
         return nodes;
     }
@@ -97,12 +100,12 @@ final class ClusterSurvey {
         return nodes.stream().map(Node::report).filter(Objects::nonNull).toList();
     }
 
-    /** Returns the reasons why other nodes do not answer. */
+    /** Returns the reason for each node that does not answer. */
     List<String> problems() {
         return problems;
     }
 
-    /** Returns the address that the node with the newest state has for another member, null for none. */
+    /** Returns the address of another member, according to the node with the newest state. Returns null if the address is unknown. */
     @Nullable
     String addressOfOther(final int nodeId) {
         return otherMembers.get(nodeId);
@@ -119,7 +122,7 @@ final class ClusterSurvey {
         return nodes.stream().mapToInt(Node::nodeId).max().orElse(0);
     }
 
-    /** @throws IllegalArgumentException when the nodes that answer do not know a node */
+    /** @throws IllegalArgumentException when the nodes that answer do not know this node id */
     void checkKnown(final int nodeId) {
         final List<Integer> known = Stream.concat(nodes.stream().map(Node::nodeId), withoutAddress.stream())
                 .filter(id -> id != 0)

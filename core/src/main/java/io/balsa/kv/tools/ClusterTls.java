@@ -54,7 +54,7 @@ final class ClusterTls {
         new TestAuthority(clusterFolder.resolve(FOLDER));
     }
 
-    /** Returns the settings of a node; none if its cluster does not use TLS. Issues its certificate if necessary. */
+    /** Returns the TLS settings of a node. They are empty if its cluster does not use TLS. Issues the node's certificate if necessary. */
     static Properties ofNode(final Path clusterFolder, final long clusterId, final int nodeId) {
         return exists(clusterFolder)
                 ? new TestAuthority(clusterFolder.resolve(FOLDER))
@@ -64,7 +64,8 @@ final class ClusterTls {
     }
 
     /**
-     * Returns the settings of a port for third-party clients, which check the address of the server; none if the cluster does not use TLS.
+     * Returns the TLS settings of a port for third-party clients. These clients check that the certificate names the server's address. The
+     * settings are empty if the cluster does not use TLS.
      *
      * @param name first part of the keys
      */
@@ -88,7 +89,10 @@ final class ClusterTls {
                         : TlsConfig.OFF);
     }
 
-    /** Prepares this process for requests to the cluster of a node. It uses the node's certificate, unless the environment names another. */
+    /**
+     * Prepares this process for requests to the cluster of a node. The process uses the node's certificate, unless the environment names
+     * other TLS settings.
+     */
     static void useForJoined(final TlsConfig ofNode) {
         final String file = System.getenv(VARIABLE);
         if (file == null || file.isBlank()) {

@@ -24,13 +24,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /**
  * Runs the command-line programs of this package: parses arguments, prints errors, and returns the exit code.
  *
- * <p>Exit codes: 0 success, 1 failure, 2 invalid arguments, 3 success, but the output was lost. An error is one line on standard error that says what to do. Only a bug
- * in Balsa prints a stack trace.
+ * <p>Exit codes: 0 for success. 1 for a failure. 2 for invalid arguments. 3 if the command succeeded, but its output was lost. An error
+ * message is one line on standard error, and says what to do. Only a bug in Balsa prints a stack trace.
  */
 final class CommandLines {
     /**
-     * Exit code if the command succeeded, but its output was lost. With 1, a script would conclude that a write did not happen, or that a
-     * log is damaged.
+     * Exit code if the command succeeded, but its output was lost. With exit code 1, a script would conclude that a write did not happen,
+     * or that a log is damaged.
      */
     static final int OUTPUT_LOST = 3;
 
@@ -69,7 +69,7 @@ final class CommandLines {
                 .registerConverter(Path.class, CommandLines::path)
                 .setUsageHelpWidth(USAGE_WIDTH)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                // Otherwise picocli would take a value such as @alice for a file with more arguments.
+                // Otherwise picocli would treat a value such as @alice as the name of a file with more arguments.
                 .setExpandAtFiles(false)
                 .setParameterExceptionHandler(CommandLines::onBadArgument)
                 .setExecutionExceptionHandler(CommandLines::onFailure);
@@ -110,7 +110,7 @@ final class CommandLines {
      * Checks that the value of a numeric option is not too low.
      *
      * @param value value of the option; null if the option was not given
-     * @throws IllegalArgumentException if it is too low
+     * @throws IllegalArgumentException if the value is too low
      */
     static void checkAtLeast(final String option, final @Nullable Number value, final long least) {
         if (value != null && value.longValue() < least) {
@@ -134,7 +134,10 @@ final class CommandLines {
         }
     }
 
-    /** Returns whether the output is a pipe. Its reader, such as {@code head}, may stop early, which needs no message. */
+    /**
+     * Returns whether the output is a pipe. The reader of a pipe, such as {@code head}, may stop early. That is normal, so no error is
+     * printed.
+     */
     private static boolean isPipe() {
         try {
             return Files.readSymbolicLink(OUTPUT).toString().startsWith("pipe:");

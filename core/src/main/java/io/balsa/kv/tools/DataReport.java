@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots) {
     /**
-     * Reads a data directory and verifies all its checksums. Reads it a second time if it finds damage, because a running node may
-     * have changed a file during the first read.
+     * Reads a data directory and verifies all its checksums. If there is damage, reads the directory a second time, because a running node
+     * may have changed a file during the first read.
      *
      * @param progress receives the number of bytes after each read
      */
@@ -39,8 +39,8 @@ record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots)
 
     /** Reads the directory of a stopped node, once. */
     static DataReport ofStopped(final Disk disk, final Path directory, final LongConsumer progress) {
-        // Read the log first. The node publishes a snapshot before it removes the log below it, so the snapshot will be
-        // found.
+        // Read the log first. The node publishes a snapshot before it removes the entries that the snapshot covers. So
+        // if entries were removed, the later read finds their snapshot.
         final StorageIdentity identity = DirectoryInspector.identityOf(disk, directory);
         final Supplier<List<SnapshotReport>> snapshots =
                 () -> SnapshotInspector.inspect(disk, directory, identity, progress);
@@ -67,7 +67,7 @@ record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots)
         return problems;
     }
 
-    /** Returns a problem that prevents the node from starting even after a repair of the log, or null. */
+    /** Returns a problem that would prevent a start even after a repair of the log. Returns null if there is no such problem. */
     @Nullable
     String obstacle() {
         return directory.hardStateDamage() != null ? directory.hardStateDamage() : gap();

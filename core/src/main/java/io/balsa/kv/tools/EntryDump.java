@@ -42,8 +42,8 @@ final class EntryDump {
     /**
      * Prints entries.
      *
-     * @param fromIndex the first, inclusive
-     * @param toIndex the last, inclusive
+     * @param fromIndex index of the first entry, inclusive
+     * @param toIndex index of the last entry, inclusive
      */
     void print(final Disk disk, final Path dataDirectory, final long fromIndex, final long toIndex) {
         printHeadings();
@@ -64,7 +64,7 @@ final class EntryDump {
         }
     }
 
-    /** Prints entries from the folder of a node in an archive. Skips gaps and damaged parts. */
+    /** Prints entries from one node's folder in an archive. Skips gaps and damaged parts. */
     void printArchived(final Disk disk, final Path folder, final long fromIndex, final long toIndex) {
         printHeadings();
         nextIndex = fromIndex;

@@ -16,7 +16,7 @@ import java.time.Instant;
 import org.agrona.DirectBuffer;
 
 /**
- * Describes a log entry in one line: requests to the store as text, anything unknown by its first bytes.
+ * Describes a log entry in one line. Shows a request to the store as text. For unknown contents, shows the first bytes.
  *
  * <p>Threading: one owner. Ownership: buffers are borrowed for the call.
  */

@@ -38,7 +38,10 @@ import picocli.CommandLine.Option;
                 + " interruption, run this command again.")
 final class JoinCommand implements Callable<Integer> {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
-    /** Settings that are ignored if they come from the file of another member, because they do not apply to the new node. */
+    /**
+     * Settings that are ignored in the {@code --config} file. That file may belong to another member, so these values do not apply to the
+     * new node.
+     */
     private static final List<String> OTHERS_KEYS = List.of("node.id", "members", "first.members", "data.dir");
 
     private final Supplier<Path> folder;
@@ -217,7 +220,7 @@ final class JoinCommand implements Callable<Integer> {
         if (advertise != null) {
             settings.setProperty("advertise", advertise);
         }
-        // The node may start in another working directory.
+        // Make the paths absolute, because the node may start in another working directory.
         for (final String key : settings.stringPropertyNames()) {
             if (key.matches("(etcd\\.)?tls\\.(certificate|key|authorities)|archive\\.dir")) {
                 settings.setProperty(key, absolute(key, settings.getProperty(key)));
@@ -226,7 +229,7 @@ final class JoinCommand implements Callable<Integer> {
         return settings;
     }
 
-    /** Leaves an empty value unchanged, so that the check of the settings reports it. */
+    /** Makes a path absolute. Leaves an empty value unchanged, so that the check of the settings reports it. */
     static String absolute(final String key, final String text) {
         return text.isBlank()
                 ? text
@@ -256,7 +259,7 @@ final class JoinCommand implements Callable<Integer> {
             return given;
         }
         final String host = given != null ? given : ownHost(seed);
-        // A member on this machine may be stopped at the moment.
+        // Start above the ports of the members on this machine. The ports of a stopped member would seem free.
         final int firstPort = seed.otherMembers().stream()
                 .filter(member -> member.startsWith(host + ":"))
                 .mapToInt(member -> Integer.parseInt(member.substring(member.lastIndexOf(':') + 1)) + 1)
@@ -266,8 +269,8 @@ final class JoinCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the address of this machine. The seed may be a tunnel or a port on this machine. The addresses of the other members are those
-     * that the cluster uses.
+     * Returns the address of this machine. The seed may be a tunnel or a port on this machine. So this method prefers the route to another
+     * member, whose address is valid in the whole cluster.
      */
     private static String ownHost(final Seed seed) {
         final String other = seed.otherMembers().stream().findFirst().orElse(seed.address());
@@ -281,7 +284,7 @@ final class JoinCommand implements Callable<Integer> {
         }
     }
 
-    /** Checks and returns the settings, with preliminary values for those that the cluster decides. */
+    /** Checks and returns the settings, with placeholders for the settings that the cluster decides later. */
     private NodeConfig preliminary(final Properties settings, final String address) {
         final Properties trial = new Properties();
         trial.setProperty("cluster.id", "1");
@@ -314,7 +317,7 @@ final class JoinCommand implements Callable<Integer> {
         }
     }
 
-    /** Checks that the certificate fits, and that the node can open its ports. */
+    /** Checks that the certificate matches the cluster id and the node id, and that the node can open its ports. */
     private static void check(final NodeConfig node, final Seed seed) {
         final String mismatch = node.tls().mismatch(seed.clusterId(), node.nodeId());
         if (mismatch != null) {
@@ -331,7 +334,10 @@ final class JoinCommand implements Callable<Integer> {
         }
     }
 
-    /** This command waits for the node at its advertised address, so that address must reach the address on which the node listens. */
+    /**
+     * Checks that the advertised address leads to the address on which the node listens. This command will wait for the node at the
+     * advertised address.
+     */
     private static void requireReachable(final Member advertised, final Member bound) {
         try {
             FreePorts.checkReachable(bound.host(), bound.clientPort(), advertised.host(), advertised.clientPort());

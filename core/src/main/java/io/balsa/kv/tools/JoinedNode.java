@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * </pre>
  *
  * <p>The settings of the node are the only description of the cluster here, so the operator can change all of them. Commands use the
- * settings of the last start. So they can still stop the node if its settings have changed or contain a mistake.
+ * settings of the last start. So a command can still stop the node if the current settings have changed or contain a mistake.
  */
 final class JoinedNode extends ClusterFolder {
     static final String FILE = "joined.properties";
@@ -84,7 +84,7 @@ final class JoinedNode extends ClusterFolder {
         }
     }
 
-    /** A running node knows the current members. The members in its settings may have moved or left. */
+    /** Prefers the address of the running node, which knows the current members. The members in its settings may have moved or left. */
     @Override
     public String clientAddresses() {
         return node().isRunning()
@@ -106,7 +106,7 @@ final class JoinedNode extends ClusterFolder {
     @Override
     NodeProcess restart(final int nodeId, final Duration timeout) {
         final NodeProcess before = node(nodeId);
-        // Do this before the node is stopped, because it could not start again with invalid settings.
+        // Check the settings before the node is stopped. With invalid settings, the node could not start again.
         final JoinedNode after = takeOverSettings(folder(), nodeId);
         stop(List.of(before));
         after.node().start();

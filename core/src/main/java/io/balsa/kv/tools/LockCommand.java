@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code scripts/cluster lock}: runs a program while it holds a lock. */
+/** {@code scripts/cluster lock}: holds a lock while a program runs. */
 @Command(
         name = "lock",
         description =
@@ -111,8 +111,8 @@ final class LockCommand implements Callable<Integer> {
     }
 
     /**
-     * Waits for the program and returns its exit code. The program must not run longer than the lock is held, because the next holder would
-     * run at the same time.
+     * Waits for the program and returns its exit code. Stops the program if the lock is lost. Otherwise, the program of the next holder
+     * would run at the same time.
      */
     private int hold(final KvLock lock, final Process process) throws InterruptedException {
         final Thread onSignal = new Thread(

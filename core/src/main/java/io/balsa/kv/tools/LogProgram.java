@@ -31,7 +31,8 @@ import picocli.CommandLine.Spec;
 /**
  * Main class of {@code scripts/log}: inspects the data directory of a node, and repairs its log.
  *
- * <p>Exit codes: 0 success, and the data read is intact; 1 damage or failure; 2 invalid arguments; 3 success, but the output was lost.
+ * <p>Exit codes: 0 for success, if all data that was read is intact. 1 for damage or a failure. 2 for invalid arguments. 3 if the command
+ * succeeded, but its output was lost.
  */
 @Command(
         name = "log",
@@ -149,7 +150,7 @@ public final class LogProgram {
     }
 
     /**
-     * Reads a data directory or an archive. For an archive, also prints the range that it covers, because it may have gaps. Returns the
+     * Reads a data directory or an archive. For an archive, also prints the covered ranges, because an archive may have gaps. Returns the
      * exit code.
      */
     private int readLog(final Path directory, final Consumer<Path> ofData, final Consumer<ArchiveBackup> ofArchive) {

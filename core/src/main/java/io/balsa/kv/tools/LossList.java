@@ -38,7 +38,7 @@ final class LossList {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandEntryDecoder command = new CommandEntryDecoder();
 
-    /** The first entries that are left out, and the number of all of them. */
+    /** The first entries that are left out, and the total number of such entries. */
     private final List<Entry> entries = new ArrayList<>();
 
     private long entryCount;

@@ -12,17 +12,17 @@ import java.util.Locale;
 import picocli.CommandLine;
 
 /**
- * Converts the value of an option that is a date and a time. The value must name its time zone. A guess could be wrong by hours, and the
- * user would get a wrong state without noticing.
+ * Converts the value of an option that is a date and a time. The value must name its time zone. A guessed zone could be wrong by hours, and
+ * the user would get a wrong state without noticing.
  */
 final class MomentOption implements CommandLine.ITypeConverter<Instant> {
-    /** For the help of an option. */
+    /** Describes the accepted format in the help text of an option. */
     static final String FORM =
             "A date and a time with its zone, such as 2026-12-24T17:30:00Z (UTC) or 2026-12-24T18:30:00+01:00";
 
     @Override
     public Instant convert(final String value) {
-        // Also accepts what the program date prints, and the times in the event log of a node.
+        // Also accept the output of the Unix command "date", and the times in the event log of a node.
         final String text = value.strip()
                 .toUpperCase(Locale.ROOT)
                 .replaceFirst(" ?UTC$", "Z")

@@ -38,7 +38,7 @@ record MonitoringPorts(Map<Integer, Integer> byNode) {
         return byNode.isEmpty() ? 0 : Collections.max(byNode.values());
     }
 
-    /** Returns the ports for these members. A member without a port gets a free port above all others, if there is one. */
+    /** Returns the ports for these members. A member without a port gets a free port above all other ports, if any is free. */
     MonitoringPorts with(final List<Member> members) {
         final Map<Integer, Integer> ports = new HashMap<>(byNode);
         ports.keySet().retainAll(members.stream().map(Member::nodeId).toList());

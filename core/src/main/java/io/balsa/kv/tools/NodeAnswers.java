@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks the node processes of a cluster for their status, and waits for them. If that fails, the message of the {@link ClusterException}
- * includes the last lines of a node's log.
+ * Asks the node processes of a cluster for their status, and waits for their answers. If waiting fails, the message of the
+ * {@link ClusterException} includes the last lines of a node's log.
  */
 record NodeAnswers(long clusterId) {
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
@@ -43,7 +43,7 @@ record NodeAnswers(long clusterId) {
     }
 
     /**
-     * Waits until some nodes report the same leader, and that leader has applied an entry. Returns its id.
+     * Waits until the {@code awaited} nodes report the same leader, and that leader has applied an entry. Returns the leader's id.
      *
      * @param nodes all nodes in the folder
      */

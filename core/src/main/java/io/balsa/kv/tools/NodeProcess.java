@@ -35,8 +35,8 @@ import java.util.jar.Manifest;
  *   node-1/data/                log, hard state and snapshots
  * </pre>
  *
- * <p>The process keeps running after the program that started it has ended. If its id is reused later, the other process is never
- * signalled.
+ * <p>The process keeps running after the program that started it has ended. If another process later gets the same process id, this class
+ * never sends a signal to it.
  *
  * <p>Threading: one thread.
  */
@@ -45,9 +45,12 @@ public final class NodeProcess {
     private static final long POLL_MS = 20;
     private static final String JAR = "balsa.jar";
     private static final String JVM_ARGUMENTS = "jvm.args";
-    /** The selector of the JDK boxes the descriptor of each ready socket. That allocates memory, unless the number is in this cache. */
+    /**
+     * The selector of the JDK boxes the descriptor of each ready socket. That allocates memory, unless the number is in the Integer cache.
+     * This flag enlarges the cache.
+     */
     private static final String CACHED_DESCRIPTORS = "-Djava.lang.Integer.IntegerCache.high=16384";
-    /** Start of the files that users may edit. */
+    /** Comment at the start of the files that users may edit. */
     private static final String ADVICE = """
         # The cluster command writes this file at each start. It keeps your settings, but not your comments.
         # When the whole cluster starts, all nodes get the settings of the first node, except zone.
@@ -281,7 +284,8 @@ public final class NodeProcess {
         command.add("--config");
         command.add(settingsFile().toAbsolutePath().toString());
         if (monitoringPort != 0) {
-            // This is not in the file, so that an older release, which does not know the setting, can start with it.
+            // The port is passed as an argument. An older release does not know this setting, and would reject a file
+            // that contains it.
             command.add("--set");
             command.add(NodeSetting.MONITORING_PORT.key() + "=" + monitoringPort);
         }
@@ -296,8 +300,8 @@ public final class NodeProcess {
      * Returns the class path for the node, which is the class path of this process. A single jar that contains everything is copied to the
      * node's folder first. Otherwise a build could replace the jar while the node runs, and the node could load no more classes.
      *
-     * <p>Colons separate the paths of a class path. So if the node's folder contains a colon, this returns only the name of the copy,
-     * and the process must run in the folder.
+     * <p>Colons separate the paths of a class path. So if the path of the node's folder contains a colon, this method returns only the file
+     * name of the copy. The process must then run in that folder.
      */
     private String classPath() throws IOException {
         final String classPath = System.getProperty("java.class.path");

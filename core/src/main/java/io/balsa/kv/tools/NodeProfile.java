@@ -78,7 +78,7 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
      * @throws IllegalArgumentException when a setting is out of range, or contradicts another one
      */
     public Properties effectiveProperties() {
-        // The checks need an identity, but do not depend on it.
+        // The builder needs an identity for the node. Any identity gives the same result.
         final Properties effective = NodeConfig.builder()
                 .clusterId(1)
                 .nodeId(1)

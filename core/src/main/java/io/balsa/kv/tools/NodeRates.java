@@ -39,7 +39,7 @@ record NodeRates(StatusReport before, StatusReport now) {
     }
 
     private long perSecond(final long count) {
-        // The time of the node itself is exact, even if its answer was late.
+        // Use the uptime that the node reports. It is exact even if the answer arrived late.
         return Math.round(count * 1e3 / (now.uptimeMs() - before.uptimeMs()));
     }
 }

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /**
  * Finds nodes that answer at the addresses of a cluster, although no process of its folder is running.
  *
- * <p>Either the folder is a copy, and the nodes use the original: both have the same cluster id and addresses. Or the nodes belong to
- * another user, container or machine, where their processes are not visible from here.
+ * <p>There are two causes. The folder may be a copy with the same cluster id and addresses, while the nodes use the original folder. Or the
+ * nodes belong to another user, container or machine, so their processes are not visible from here.
  *
  * <p>Threading: one thread; blocks while it asks the nodes.
  */
@@ -30,10 +30,10 @@ final class NodesElsewhere {
     /**
      * Checks that the folder is not a copy of a running cluster's folder. A command could otherwise change the wrong cluster.
      *
-     * @throws ClusterException if the folder is such a copy
+     * @throws ClusterException if the folder is a copy
      */
     void checkNoOriginal() {
-        // In a container, a node can have another name for the same directory.
+        // A node in a container can see the same directory under another path.
         directories()
                 .filter(directory -> Files.isDirectory(directory) && !isInThisFolder(directory))
                 .findFirst()
@@ -46,7 +46,7 @@ final class NodesElsewhere {
     /**
      * Checks that no node answers. Otherwise, the nodes of this folder could not use their addresses.
      *
-     * @throws ClusterException if one does
+     * @throws ClusterException if a node answers
      */
     void checkNone() {
         checkNoOriginal();

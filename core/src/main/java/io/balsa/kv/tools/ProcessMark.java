@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Identifies a process, and distinguishes it from a later one with the same id.
  *
  * <p>Linux reports the start of a process relative to the boot of the machine, and this value never changes. A start time from the system
- * clock can change when the clock is corrected. That time is used only on other systems, and for files written by older releases.
+ * clock can change when the clock is corrected. So the system clock is used only on other systems, and for files written by older releases.
  *
  * @param pid process id
  * @param bootedStart the boot id, and the start time of the process relative to the boot; null if the system does not report them
@@ -31,12 +31,18 @@ record ProcessMark(long pid, @Nullable String bootedStart, long startEpochMs, St
 
     private static final Path PROCESSES = Path.of("/proc");
     private static final Path BOOT = PROCESSES.resolve("sys/kernel/random/boot_id");
-    /** Position in {@code stat} after the program's name, which may contain any character: proc(5). */
+    /**
+     * Field numbers in {@code stat}, see proc(5). They count from the end of the program's name, because the name may contain any
+     * character.
+     */
     private static final int STATE_FIELD = 0;
 
     private static final int START_FIELD = 19;
 
-    /** Accepted difference between two start times of the same process: the system computes them from a boot time that it corrects. */
+    /**
+     * Accepted difference between two reported start times of the same process. The system computes a start time from the boot time, which
+     * changes when the clock is corrected.
+     */
     private static final Duration TOLERANCE = Duration.ofSeconds(3);
 
     /** Returns the mark of a running process that uses a folder. */
@@ -69,8 +75,8 @@ record ProcessMark(long pid, @Nullable String bootedStart, long startEpochMs, St
     }
 
     /**
-     * Returns whether the mark was copied to a folder together with all other files. The process then uses the original. If the original no
-     * longer exists, the folder was moved.
+     * Returns whether the given folder is a copy of the node's folder. The process then uses the original folder. If the original no longer
+     * exists, the folder was moved and does not count as a copy.
      */
     boolean isCopyIn(final Path current) {
         final Path original = PathText.parse(folder);
@@ -97,7 +103,10 @@ record ProcessMark(long pid, @Nullable String bootedStart, long startEpochMs, St
                         .isPresent();
     }
 
-    /** Reads files that are visible to every user. Returns empty if the process has ended, and on systems other than Linux. */
+    /**
+     * Reads the boot id and the start time from files that every user can read. Returns empty if the process has ended, and on systems
+     * other than Linux.
+     */
     private static Optional<String> bootedStartOf(final long pid) {
         try {
             final String stat =

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The arguments that select the keys of a command: a prefix, exactly one key, or the keys between two others. */
+/** The arguments that select the keys of a command: a prefix, exactly one key, or the keys between a start and an end. */
 final class RangeOption {
     @Parameters(
             arity = "0..1",
@@ -51,7 +51,7 @@ final class RangeOption {
         return end == null ? KvRange.from(first.getBytes(UTF_8)) : between(first, end);
     }
 
-    /** @throws IllegalArgumentException when no key can be between the two */
+    /** @throws IllegalArgumentException when no key can be between the start and the end */
     static KvRange between(final String start, final String end) {
         final byte[] from = start.getBytes(UTF_8);
         final byte[] to = end.getBytes(UTF_8);

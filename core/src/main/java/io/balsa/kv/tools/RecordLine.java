@@ -31,7 +31,7 @@ final class RecordLine {
         out.println();
     }
 
-    /** @param letters the letter after the backslash for each of the special characters */
+    /** @param letters for each special character, the letter to print after the backslash */
     private static void write(final PrintStream out, final byte[] text, final String special, final String letters) {
         int from = 0;
         for (int i = 0; i < text.length; i++) {

@@ -19,7 +19,9 @@ interface Screen extends AutoCloseable {
     @Override
     void close();
 
-    /** Returns a screen for a file or a pipe, where each text follows the previous one. It ends when the reader of the pipe ends. */
+    /**
+     * Returns a screen for a file or a pipe. It prints each text after the previous text. The display ends when the reader closes the pipe.
+     */
     static Screen plain(final PrintStream out) {
         return new Screen() {
             @Override

@@ -29,8 +29,8 @@ import picocli.CommandLine.Spec;
 /**
  * Main class of a process that runs one node of the replicated key-value store.
  *
- * <p>Prints one line when the node is ready. On SIGTERM or Ctrl-C, the node transfers its leadership, syncs its log, and stops. Exit
- * codes: 0 stopped on request, 1 stopped by a fault, 2 the node cannot be started with these settings.
+ * <p>Prints one line when the node is ready. On SIGTERM or Ctrl-C, the node transfers its leadership, syncs its log, and stops. Exit codes:
+ * 0 if the node was stopped on request. 1 if a fault stopped it. 2 if it cannot start with these settings.
  */
 @Command(name = "KvServer", description = "Runs one node of a replicated key-value store.", sortOptions = false)
 public final class ServerProgram implements Callable<Integer> {
@@ -147,7 +147,7 @@ public final class ServerProgram implements Callable<Integer> {
         Runtime.getRuntime().halt(node.failure() == null ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE);
     }
 
-    /** Runs a part of the start. Reports a failure without a stack trace. */
+    /** Runs one step of the node's start. Reports a failure without a stack trace. */
     private static <T> T started(final Supplier<T> part) {
         try {
             return part.get();
@@ -155,7 +155,7 @@ public final class ServerProgram implements Callable<Integer> {
             // The message already says what to do, so no stack trace is needed.
             throw new IllegalArgumentException(e.getMessage(), e);
         } catch (final OutOfMemoryError e) {
-            // Java throws this error for threads, too.
+            // Java also throws this error if it cannot create a thread.
             throw new ClusterException(
                     "the node cannot start: cause=" + e.getMessage()
                             + "; allow more memory (-XX:MaxDirectMemorySize, -Xmx), or more threads (ulimit -u, or pids.max of a container)",
@@ -195,9 +195,9 @@ public final class ServerProgram implements Callable<Integer> {
     }
 
     /**
-     * Returns the settings that this program would give its node, without those of the gateways.
+     * Returns the settings that this program would give its node, without the settings of the gateways.
      *
-     * @throws IllegalArgumentException when it would reject them
+     * @throws IllegalArgumentException when this program would reject the settings
      */
     static NodeConfig configOf(final Properties settings) {
         final Properties copy = new Properties();

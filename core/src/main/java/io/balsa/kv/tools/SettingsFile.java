@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
  * Reads files that users write: settings of nodes and profiles, and JVM flags.
  *
  * <p>A file may be UTF-8, with or without a byte order mark. It may also be UTF-16 with a byte order mark, as some shells and editors write
- * it. Line ends of all systems are accepted, and so are all kinds of spaces around keys and values. Comments may contain bytes in another
- * encoding. In settings, such bytes are an error, because their meaning is unknown.
+ * it. The line ends of all systems are accepted. All kinds of spaces around keys and values are ignored. Comments may contain bytes in
+ * another encoding. In settings, such bytes are an error, because their meaning is unknown.
  *
  * <p>Threading: stateless.
  */
@@ -36,7 +36,7 @@ public final class SettingsFile {
      */
     public static Properties read(final Path file) throws IOException {
         final Entries entries = new Entries(file);
-        // Properties skips only the spaces of ASCII, and would treat other spaces as a key.
+        // The class Properties skips only ASCII spaces, and would treat other spaces as a key.
         final String text = text(file).lines().map(SettingsFile::stripLeading).collect(Collectors.joining("\n"));
         try {
             entries.load(new StringReader(text));

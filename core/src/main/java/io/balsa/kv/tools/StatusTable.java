@@ -40,7 +40,7 @@ final class StatusTable {
     private static final List<String> DISPENSABLE =
             List.of("pid", "mapped", "off-heap", "origin", "sync", "log", "leader", "uptime");
     private static final String NONE = "-";
-    /** In place of a pid: this machine cannot tell whether the process is running. */
+    /** Used instead of a pid if this machine cannot tell whether the process is running. */
     private static final long ELSEWHERE = -1;
 
     private final List<Row> rows = new ArrayList<>();
@@ -146,7 +146,7 @@ final class StatusTable {
                 : "Replace these nodes, because most others agree: nodes=" + wrong;
     }
 
-    /** Returns which nodes are too old for the active command version, or prevent a new version. */
+    /** Returns a note about nodes that are too old for the active command version, or that prevent a newer version. */
     private List<String> versions() {
         final int inForce = highest(StatusReport::commandVersion);
         final int newest = highest(StatusReport::newestCommandVersion);
@@ -187,7 +187,7 @@ final class StatusTable {
                 .orElse(0);
     }
 
-    /** Returns a warning if the nodes have logs of different origins, because a majority started again with empty disks. */
+    /** Returns a warning if the nodes have logs of different origins. This happens when a majority has started again with empty disks. */
     private List<String> beginnings() {
         final Map<String, List<Integer>> nodes = new TreeMap<>();
         for (final Row row : rows) {
@@ -208,7 +208,7 @@ final class StatusTable {
                 "elected. Put the old directories of the majority back, or restore a backup.");
     }
 
-    /** Returns the index that defines the lag of a node: the leader's last entry, or the highest commit index if that is higher. */
+    /** Returns the index from which the lag of a node is measured. It is the maximum of the leader's last index and all commit indexes. */
     private long newestIndex() {
         long newest = 0;
         for (final Row row : rows) {
@@ -247,7 +247,7 @@ final class StatusTable {
                 row.address);
     }
 
-    /** Returns the first half of an origin, which is enough to distinguish two of them. */
+    /** Returns the first half of an origin, the id of a log's history. This half is enough to distinguish two origins. */
     private static String origin(final long number) {
         return number == 0 ? NONE : Origin.text(number).substring(0, Integer.BYTES * 2);
     }

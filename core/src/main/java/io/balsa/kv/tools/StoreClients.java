@@ -14,7 +14,7 @@ final class StoreClients {
     private final Function<@Nullable String, ClusterMembers> clusters;
     private final UserOption user;
 
-    /** @param clusters finds a cluster by the addresses of its nodes; null means the one on this machine */
+    /** @param clusters finds a cluster by the addresses of its nodes; null means the cluster on this machine */
     StoreClients(final Function<@Nullable String, ClusterMembers> clusters, final UserOption user) {
         this.clusters = clusters;
         this.user = user;
@@ -24,7 +24,7 @@ final class StoreClients {
      * Connects to a cluster.
      *
      * @param addresses client addresses of its nodes; null for the cluster on this machine
-     * @param readerId the node that answers reads; null for any that can
+     * @param readerId the node that answers reads; null for any suitable node
      */
     KvClient connect(final @Nullable String addresses, final @Nullable Integer readerId, final ReadMode mode) {
         final ClusterMembers members = clusters.apply(addresses);

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Shows changing text on the whole screen of a terminal, and waits for the key q.
  *
- * <p>The text appears on the terminal's second screen, so that the previous output returns at the end. The program {@code stty} makes the
- * terminal pass on each key at once, without waiting for Enter. If {@code stty} does not work, only Ctrl-C ends the display.
+ * <p>The text appears on the terminal's alternate screen, so that the previous output returns at the end. The program {@code stty} makes
+ * the terminal pass on each key at once, without waiting for Enter. If {@code stty} does not work, only Ctrl-C ends the display.
  *
  * <p>Threading: one owner.
  */
@@ -38,7 +38,7 @@ final class Terminal implements Screen {
     Terminal(final PrintStream out) {
         this.out = out;
         modes = stty("-g");
-        // Also after Ctrl-C, or when the process is asked to stop.
+        // Restore the terminal also after Ctrl-C, or when the process is asked to stop.
         Runtime.getRuntime().addShutdownHook(new Thread(this::close, "terminal-restore"));
         stty("-icanon -echo min 1");
         out.print(BEGIN);

@@ -16,8 +16,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * An authority that issues certificates for a cluster on one machine, with the keytool of the JDK. Its own key is in the same folder, so it
- * is only for tests and trials.
+ * An authority that issues certificates for a cluster on one machine, with the keytool of the JDK. The authority's private key is in the
+ * same folder as the certificates, so use this class only for tests and trials.
  *
  * <pre>
  *   FOLDER/authority.p12   keys and certificates of the authority and of all nodes and clients

@@ -43,7 +43,7 @@ final class TextTable {
     /**
      * Returns the lines, headings first. Omits columns until the lines fit.
      *
-     * @param width maximum length of a line in characters; exceeded if the remaining columns are still too wide
+     * @param width maximum length of a line in characters; the lines are longer if the remaining columns are still too wide
      * @param dispensable headings of the columns that may be omitted, in this order
      */
     List<String> lines(final int width, final List<String> dispensable) {
@@ -69,7 +69,7 @@ final class TextTable {
                 - GAP.length();
     }
 
-    /** @param widths width of each column, 0 for an omitted one */
+    /** @param widths width of each column, 0 for an omitted column */
     private String aligned(final List<String> cells, final int[] widths) {
         final StringBuilder line = new StringBuilder();
         for (int i = 0; i < widths.length; i++) {

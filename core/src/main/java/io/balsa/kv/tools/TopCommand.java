@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** {@code scripts/cluster top}: shows what each node does now, and refreshes the table until the user stops it. */
 @Command(name = "top", description = "Show the rates and latencies of each node, until you press q or Ctrl-C.")
 final class TopCommand implements Callable<Integer> {
-    /** The first table needs two reports of each node, but should appear soon. */
+    /** Time between the first two reports of each node. It is short, so that the first table appears soon. */
     private static final Duration FIRST_INTERVAL = Duration.ofMillis(250);
 
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
@@ -88,7 +88,7 @@ final class TopCommand implements Callable<Integer> {
                 .toList();
     }
 
-    /** A node and its last two reports. Each call asks for the next one. */
+    /** A node and its last two reports. Each call asks the node for a new report. */
     private static final class WatchedNode implements Callable<Void>, AutoCloseable {
         private final String address;
         private final StatusProbe probe;
@@ -117,7 +117,7 @@ final class TopCommand implements Callable<Integer> {
                 nodeId = report.nodeId();
                 now = report;
             } catch (final ClientException e) {
-                // The node may be down. The table shows it.
+                // The node may be down. The table then shows "no answer".
             }
             return null;
         }

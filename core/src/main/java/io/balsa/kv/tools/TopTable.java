@@ -82,8 +82,8 @@ final class TopTable {
                 .orElse("NO LEADER");
         final List<NodeRates> rates =
                 rows.stream().map(Row::rates).filter(Objects::nonNull).toList();
-        // Every node applies all writes, and applies old writes again after a restart. Each query is answered by one
-        // node.
+        // Count only the leader's writes: every node applies all writes, and applies old writes again after a restart.
+        // Add up the queries of all nodes, because only one node answers each query.
         final long writes = rates.stream()
                 .filter(node -> node.now().role() == NodeRole.LEADER)
                 .mapToLong(NodeRates::commandsPerSecond)

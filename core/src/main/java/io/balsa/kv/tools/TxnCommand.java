@@ -65,7 +65,7 @@ final class TxnCommand implements Callable<Integer> {
         }
     }
 
-    /** Prints the records. Returns false if they did not fit into the response, and the rest cannot be read. */
+    /** Prints the records. Returns false if some records did not fit into the response and cannot be read later. */
     private boolean tryPrint(final KvClient client, final KvTxn transaction, final KvTxnResult result) {
         try {
             print(client.complete(transaction, result));

@@ -27,7 +27,7 @@ final class TxnWords {
         return new TxnWords(words).transaction(0);
     }
 
-    /** @param depth number of transactions around this one */
+    /** @param depth number of enclosing transactions */
     private KvTxn transaction(final int depth) {
         final KvTxn transaction = KvTxn.create();
         boolean isElse = false;

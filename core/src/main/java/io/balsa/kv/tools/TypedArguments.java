@@ -53,7 +53,10 @@ final class TypedArguments {
         return typed;
     }
 
-    /** Returns whether a word can be the original of a decoded one: the two may differ only in non-ASCII and replaced characters. */
+    /**
+     * Returns whether a word of the command line can be the source of a decoded argument. The two may differ only in non-ASCII and replaced
+     * characters.
+     */
     private static boolean isSame(final String decoded, final String word) {
         return certain(decoded).equals(certain(word));
     }

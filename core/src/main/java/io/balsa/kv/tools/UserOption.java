@@ -17,7 +17,7 @@ final class UserOption {
             description = "Send requests with the rights of this user; default: the variable BALSA_USER.")
     private @Nullable String user = System.getenv("BALSA_USER");
 
-    /** Returns a client with the rights of the user, or the given one if there is none. */
+    /** Returns a client with the rights of the user, or the given client if no user is set. */
     KvClient login(final KvClient client) {
         if (user == null || user.isEmpty()) {
             return client;

@@ -58,7 +58,8 @@ final class WatchCommand implements Callable<Integer> {
         final KvRange range = keys.range();
         final Printer printer = new Printer(out, count == null ? Long.MAX_VALUE : count);
         try (KvClient client = store.connect()) {
-            // A read fails if the user lacks the rights. A watch would wait for them without a message.
+            // Check the user's rights with a read, which fails if they are missing. A watch would wait for the rights
+            // without a message.
             client.read(KvRead.of(range).countOnly());
             final KvWatch watch = since == null ? client.watch(range, printer) : client.watch(range, since, printer);
             final long intervalSeconds = progressSeconds == null ? Long.MAX_VALUE : progressSeconds;
@@ -85,7 +86,10 @@ final class WatchCommand implements Callable<Integer> {
             left = count;
         }
 
-        /** Prints the progress. After the last wanted change, the watch may pass changes that are not printed. */
+        /**
+         * Prints the progress. Prints nothing after the last wanted change, because the revision could then include changes that were not
+         * printed.
+         */
         synchronized void printProgress(final long revision) {
             if (left > 0) {
                 out.println(revision + "\tprogress");

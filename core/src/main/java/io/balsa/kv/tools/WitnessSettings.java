@@ -5,7 +5,9 @@ import java.util.Properties;
 
 /** Derives the settings of a witness from those of a full node. */
 final class WitnessSettings {
-    /** A witness has no data for an archive or for clients of etcd, and does not start with these keys. */
+    /**
+     * Matches the settings that need data: those of the archive and of etcd. A witness has no data, and does not start with these settings.
+     */
     private static final String NEED_DATA = "archive\\.dir|etcd\\..*";
 
     private WitnessSettings() {}

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Writes the entries of a bucket, which must come in the order of their keys.
+ * Writes the entries of a bucket. The caller must add the entries in key order.
  *
  * <p>Threading: one thread. Ownership: arrays must not change before the bucket is finished.
  */
@@ -26,10 +26,10 @@ public final class BoltBucket {
 
     private record Element(int flags, byte[] key, byte[] value) {}
 
-    /** A page below another one, with its first key. */
+    /** A child page, with its first key. */
     private record Child(byte[] firstKey, long page) {}
 
-    /** @param onFinished gets the root page */
+    /** @param onFinished receives the number of the root page */
     BoltBucket(final BoltFile file, final LongConsumer onFinished) {
         this.file = file;
         this.onFinished = onFinished;
@@ -91,7 +91,7 @@ public final class BoltBucket {
         while (first < children.size()) {
             int end = first;
             int pageLength = BoltFile.PAGE_HEADER_LENGTH;
-            // A branch with one child would add an unnecessary level.
+            // Take at least two children if possible. A branch with one child would add an unnecessary level.
             while (end < children.size()
                     && (end < first + 2
                             || pageLength + ELEMENT_LENGTH + children.get(end).firstKey.length

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A new file. It is complete after {@link #finish}.
+ * Writes a new bbolt file. The file is complete after {@link #finish}.
  *
  * <p>Threading: one thread. Ownership: the caller closes the channel.
  */
@@ -36,7 +36,7 @@ public final class BoltFile {
         this.channel = channel;
     }
 
-    /** Starts a bucket. Only one may be open at a time. */
+    /** Starts a bucket. Only one bucket may be open at a time. */
     public BoltBucket bucket(final String name) {
         return new BoltBucket(this, root -> buckets.put(name, root));
     }
@@ -74,7 +74,7 @@ public final class BoltFile {
         return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Writes a page, or several that belong together. Returns the number of the first one. */
+    /** Writes a page with its overflow pages. Returns the number of the first page. */
     long append(final ByteBuffer pages, final int kind, final int elementCount) throws IOException {
         final long id = nextPage;
         nextPage += pages.capacity() / PAGE_LENGTH;

@@ -8,8 +8,8 @@
  *   last page   names of the buckets, with the roots of their trees
  * </pre>
  *
- * <p>Each page starts with its number (8 bytes), its kind (2), the number of its elements (2), and the number of further pages that belong to it
- * (4). Then come the heads of the elements, and then their contents. All numbers are little endian.
+ * <p>Each page starts with a header. It contains the page number (8 bytes), the kind (2), the number of elements (2), and the number of
+ * overflow pages (4). The headers of the elements follow, and then their contents. All numbers are little endian.
  */
 @NullMarked
 package io.balsa.etcd.bolt;

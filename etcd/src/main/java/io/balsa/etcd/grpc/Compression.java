@@ -8,16 +8,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
 
-/** Decompresses requests. A client names its method in a header field; only gzip is supported. Answers are never compressed. */
+/** Decompresses requests. A client names its compression method in a header field; only gzip is supported. Answers are never compressed. */
 final class Compression {
     private static final AsciiString NAME = AsciiString.cached("grpc-encoding");
 
     private Compression() {}
 
     /**
-     * Returns the original bytes of a request. It stops after the given number of bytes, because a short request can become very long.
+     * Returns the original bytes of a request. Decompression stops after the given number of bytes, because a short request can become very
+     * long.
      *
-     * @throws io.grpc.StatusRuntimeException if the headers name no method or another one, or the request is damaged
+     * @throws io.grpc.StatusRuntimeException if the headers do not name gzip, or the request is damaged
      */
     static byte[] decompress(final Http2Headers headers, final byte[] request, final int mostBytes) {
         final String method = headers.get(NAME, "identity").toString();
@@ -41,7 +42,10 @@ final class Compression {
         }
     }
 
-    /** Data in gzip can have many parts. The JDK calls {@code read} recursively for each empty part, which could overflow the stack. */
+    /**
+     * Limits the recursion of the gzip reader. A gzip stream can have many parts. The JDK calls {@code read} recursively for each empty
+     * part, which could overflow the stack.
+     */
     private static final class BoundedGzip extends GZIPInputStream {
         private static final int MAX_DEPTH = 16;
 

@@ -17,7 +17,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the frames for a client, so that many of them need one write. Header fields are not compressed (RFC 7541, section 6.2.2).
+ * Collects the frames for a client, so that one write sends many frames. Header fields are not compressed (RFC 7541, section 6.2.2).
  *
  * <p>Threading: the thread of the connection.
  */
@@ -83,7 +83,7 @@ final class FrameWriter {
         headers(streamId, 0, START, NOTHING);
     }
 
-    /** Starts a frame with bytes of answers. The caller must add them to the returned buffer. */
+    /** Starts a DATA frame. The caller must add the payload to the returned buffer. */
     ByteBuf data(final int streamId, final int length) {
         return frame(length, Http2FrameTypes.DATA, 0, streamId);
     }
@@ -118,7 +118,8 @@ final class FrameWriter {
         final int length = (isTableSizeDue ? 1 : 0) + first.length + second.length;
         final ByteBuf out = frame(length, Http2FrameTypes.HEADERS, flags | Http2Flags.END_HEADERS, streamId);
         if (isTableSizeDue) {
-            // A client that has limited its table of fields expects to be told its size (RFC 7541, section 4.2).
+            // If a client has limited the size of the header table, the server must announce the size that it uses (RFC
+            // 7541, section 4.2).
             out.writeByte(NO_TABLE);
             isTableSizeDue = false;
         }

@@ -28,12 +28,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection of one client. A frame that breaks the protocol ends it.
+ * The connection of one client. A frame that violates the protocol closes the connection.
  *
- * <p>Threading: the thread of the connection, except {@link #execute}, {@link #requestSweep}, {@link #initialWindowBytes} and {@link #isWritable}.
+ * <p>Threading: the thread of the connection, except {@link #execute}, {@link #requestSweep}, {@link #initialWindowBytes} and
+ * {@link #isWritable}.
  */
 final class GrpcConnection extends ByteToMessageDecoder {
-    /** Bytes that a client may send before it must wait, on a stream and on the connection. The server reads all bytes immediately. */
+    /**
+     * Flow-control window: the number of bytes that a client may send before it must wait. It applies to each stream and to the connection.
+     * The server reads all bytes immediately.
+     */
     static final int WINDOW_BYTES = 4 << 20;
 
     private static final System.Logger LOGGER = System.getLogger(GrpcServer.class.getName());
@@ -42,8 +46,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private static final int MAX_HEADER_BYTES = 8 << 10;
 
     /**
-     * Longer headers end the connection. Shorter headers are decoded even if their call is rejected, because later headers may refer to
-     * them.
+     * Headers above this length close the connection. Shorter headers are decoded even if their call is rejected, because later headers may
+     * refer to them.
      */
     private static final int MAX_DECODED_HEADER_BYTES = 128 << 10;
 
@@ -51,8 +55,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private static final int FIELD_OVERHEAD_BYTES = 32;
 
     /**
-     * A client with more unread bytes is disconnected. Only control frames, such as answers to pings, can cause this, because answers of
-     * calls wait for the client.
+     * A client with more unread bytes than this is disconnected. Only control frames, such as answers to pings, can reach this limit. The
+     * answers of calls are held back until the client reads.
      */
     private static final int MAX_UNREAD_BYTES = 4 << 20;
 
@@ -77,7 +81,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
         scheduler = new SendScheduler(channel, frames);
     }
 
-    /** Runs a task on the thread of the connection, after the earlier ones. */
+    /** Runs a task on the thread of the connection, after all earlier tasks. */
     void execute(final Runnable task) {
         try {
             channel.eventLoop().execute(() -> run(task));
@@ -92,8 +96,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Requests a sweep of the streams, unless one is still waiting. No stream can make progress while this thread stands still. So several
-     * sweeps in a row would end the calls of healthy clients.
+     * Requests a sweep, which checks the streams for stalled calls. Does nothing if an earlier sweep has not run yet. While this thread is
+     * blocked, no stream can make progress. So several queued sweeps would end the calls of healthy clients.
      */
     void requestSweep() {
         if (isSweepRequested.compareAndSet(false, true)) {
@@ -294,7 +298,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
         @Override
         public void onRstStreamRead(final ChannelHandlerContext context, final int id, final long error) {
-            // Some clients reset a stream that they have not opened, if its call is cancelled early.
+            // If a call is cancelled early, some clients reset its stream although they have never opened it.
             final GrpcStream stream = streams.get(id);
             if (stream != null) {
                 stream.cancel();

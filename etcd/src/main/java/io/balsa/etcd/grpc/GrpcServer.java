@@ -11,7 +11,8 @@ import java.util.function.Function;
  * Serves gRPC on connections.
  *
  * <p>The memory for messages is limited. If it is used up, long requests are rejected. An answer is then sent only if its client can
- * receive it at once. When half of the memory is used, {@link #sweep} ends the calls that hold memory while their clients make no progress.
+ * receive it at once. When half of the memory is used, {@link #sweep} ends the stalled calls that hold memory. A call is stalled if its
+ * client makes no progress.
  *
  * <p>Threading: any thread.
  */
@@ -25,7 +26,10 @@ public final class GrpcServer {
     final MessageRoom requests;
     final MessageRoom answers;
 
-    /** Unary answers cannot wait for room. With a shared limit, they could leave no memory for the streams. */
+    /**
+     * Unary answers have their own limit, because they cannot wait for memory. With a shared limit, they could leave no memory for the
+     * streams.
+     */
     final MessageRoom unaryAnswers;
 
     final Function<GrpcStream, GrpcStream.Listener> calls;
@@ -53,9 +57,11 @@ public final class GrpcServer {
         channel.pipeline().addLast(new GrpcConnection(this, channel));
     }
 
-    /** If memory is scarce, ends the calls that hold memory and have made no progress for five sweeps. Call it about once a second. */
+    /**
+     * If memory is scarce, ends the calls that hold memory and have made no progress for five sweeps. Call this method about once a second.
+     */
     public void sweep() {
-        // Streams that found no room wait for this event, too.
+        // A sweep also wakes the streams that have found no memory for an answer.
         if (answers.takeWasFull() || answers.isScarce() || unaryAnswers.isScarce() || requests.isScarce()) {
             for (final Channel channel : channels) {
                 final GrpcConnection connection = channel.pipeline().get(GrpcConnection.class);
@@ -67,7 +73,8 @@ public final class GrpcServer {
     }
 
     /**
-     * Closes all connections. Each client is told which of its calls have arrived, so that it can repeat its other calls on another node.
+     * Closes all connections. The server first reports to each client which calls have arrived. The client can then repeat its other calls
+     * on another node.
      */
     public void stop() {
         channels.forEach(channel -> channel.pipeline().fireUserEventTriggered(STOP));

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call of gRPC.
  *
- * <p>Threading: any thread may call the public methods, except {@link #expectLongWait}. Answers keep the order of these calls. Everything else runs on the thread of the
- * connection. Ownership: the stream keeps the bytes of an answer.
+ * <p>Threading: any thread may call the public methods, except {@link #expectLongWait}. Answers are sent in the order of these method
+ * calls. Everything else runs on the thread of the connection. Ownership: the stream keeps the bytes of an answer.
  */
 public final class GrpcStream {
-    /** A stream with fewer unsent bytes is ready for the next answer. */
+    /** A stream with fewer unsent bytes than this is ready for the next answer. */
     private static final int READY_BYTES = 64 << 10;
 
-    /** A unary answer up to this length always has room. */
+    /** A unary answer up to this length is never rejected for lack of memory. */
     private static final int SHORT_ANSWER_BYTES = 4 << 10;
 
     private static final int MOST_STILL_SWEEPS = 5;
@@ -41,7 +41,10 @@ public final class GrpcStream {
         public void onCancel() {}
     };
 
-    /** Receives the client's actions. Called on the thread of the connection. An exception ends the call with its status. */
+    /**
+     * Receives the client's actions. Called on the thread of the connection. If a method throws an exception, the call ends with the status
+     * of that exception.
+     */
     public interface Listener {
         /** The client has sent a request. */
         void onRequest(byte[] request);
@@ -52,7 +55,7 @@ public final class GrpcStream {
         /** {@link #isReady} has returned false, and may be true now. */
         void onReady();
 
-        /** The call has ended, but not by {@link #end}. */
+        /** The call has ended without {@link #end}, for example because the client has cancelled it. */
         void onCancel();
     }
 
@@ -72,10 +75,10 @@ public final class GrpcStream {
     private final Queue<ByteBuffer> answers = new ArrayDeque<>(2);
     private long queuedBytes;
 
-    /** The memory budget for the answers. It changes only before the first answer goes to the thread of the connection. */
+    /** The memory budget for the answers. This field changes only before the first answer is passed to the thread of the connection. */
     private MessageRoom room;
 
-    /** Also counts the answers that are on their way to the thread of the connection. */
+    /** Length of all unsent answers, including the answers that are on their way to the thread of the connection. */
     private final AtomicLong unsentBytes = new AtomicLong();
 
     /** Flow-control window of this stream in bytes, not counting the initial window. */
@@ -114,7 +117,7 @@ public final class GrpcStream {
     }
 
     /**
-     * Ends the call after its answers. Ignored after the end of the call.
+     * Ends the call after all its answers are sent. Ignored after the end of the call.
      *
      * @param unaryAnswer the only answer of a call that does not use {@link #send}, or null
      */
@@ -137,7 +140,7 @@ public final class GrpcStream {
     }
 
     /**
-     * Declares that the call may last for an unlimited time, and does not keep a long request in memory. Such a call ends at the deadline
+     * Declares that the call may last for an unlimited time, and does not keep a long request in memory. The call then ends at the deadline
      * of its client. Other calls end soon anyway, so they need no timer. Call this method at most once, on the thread of the connection.
      *
      * @throws io.grpc.StatusRuntimeException if the deadline is malformed
@@ -150,24 +153,24 @@ public final class GrpcStream {
         }
     }
 
-    /** Returns whether the call has ended, but not by {@link #end}. */
+    /** Returns whether the call has ended without {@link #end}, for example because the client has cancelled it. */
     public boolean isCancelled() {
         return isCancelled;
     }
 
-    /** Returns whether an answer of about this length will not wait in memory for long. If not, the listener is told when to ask again. */
+    /** Returns whether an answer of about this length can be sent soon. If not, the stream calls the listener's {@code onReady} later. */
     public boolean isReady(final long bytes) {
         if (hasRoom(bytes)) {
             return true;
         }
         isReadyAwaited = true;
-        // The thread of the connection may have sent everything before it could see the flag.
+        // Check again: the thread of the connection may have sent everything before it saw the flag.
         return hasRoom(bytes);
     }
 
     /**
-     * Returns whether there is memory for an answer. An answer that the client accepts at once may use the reserve. So stalled clients do
-     * not delay the others.
+     * Returns whether there is memory for an answer. An answer that the client accepts at once may use the reserve above the normal limit.
+     * So stalled clients do not delay other clients.
      */
     private boolean hasRoom(final long bytes) {
         final long unsent = unsentBytes.get();
@@ -262,9 +265,13 @@ public final class GrpcStream {
         }
     }
 
-    /** See {@link GrpcServer#sweep}. A client of etcd starts a watch again after this error, at the revision that it has reached. */
+    /**
+     * Resets the stream if it has stalled, see {@link GrpcServer#sweep}. After the reset, a client of etcd restarts its watches at the
+     * revision that it has reached.
+     */
     void sweep() {
-        // If this thread is behind, several sweeps may come before the next turn of the stream.
+        // Count a sweep only if the client causes the delay. If this thread is busy, several sweeps may run before the
+        // stream's next turn.
         final boolean isHeldUp = queuedBytes > 0 && !connection.scheduler.canSend(this);
         final boolean isInTheWay =
                 (isHeldUp && room.isScarce()) || (requests.isWithinMessage() && server.requests.isScarce());
@@ -275,12 +282,12 @@ public final class GrpcStream {
         if (stillSweeps > MOST_STILL_SWEEPS) {
             reset(Http2Error.INTERNAL_ERROR);
         } else {
-            // If the listener finds no room again, it asks for the next sweep.
+            // If there is still no memory for an answer, the failed check triggers another sweep.
             tellIfReady();
         }
     }
 
-    /** Ends the call without a further frame. */
+    /** Ends the call without sending another frame. */
     void cancel() {
         close();
         tellCancelled();
@@ -315,7 +322,7 @@ public final class GrpcStream {
         }
     }
 
-    /** Logs an unexpected exception, and names it for the client. */
+    /** Logs an unexpected exception, and adds its text to the status for the client. */
     private Status described(final Status status) {
         final Throwable cause = status.getCause();
         if (cause == null || status.getDescription() != null) {

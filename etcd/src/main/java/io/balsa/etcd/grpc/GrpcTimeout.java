@@ -23,7 +23,7 @@ final class GrpcTimeout {
 
     private GrpcTimeout() {}
 
-    /** @throws io.grpc.StatusRuntimeException if the value has another form */
+    /** @throws io.grpc.StatusRuntimeException if the value is malformed */
     static long toNanos(final CharSequence value) {
         final Matcher parts = FORM.matcher(value);
         if (!parts.matches()) {

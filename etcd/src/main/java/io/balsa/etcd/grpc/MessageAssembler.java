@@ -7,7 +7,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the requests in the frames of a stream. Each has a prefix: one byte that says whether it is compressed, and its length in four bytes.
+ * Finds the requests in the frames of a stream. Each request has a prefix: one byte for the compression flag, and four bytes for the
+ * length.
  *
  * <p>Threading: the thread of the connection.
  */
@@ -24,8 +25,8 @@ final class MessageAssembler {
     private int messageBytes;
 
     /**
-     * Memory that is counted for the latest request, if it is longer than one frame. It stays counted until the next request or the end of
-     * the call, because the node keeps the request in memory until it answers. For calls that wait, see {@link #age}.
+     * Number of bytes that the latest request uses of the memory limit. Only requests longer than one frame count. The bytes count until
+     * the next request or the end of the call, because the node keeps the request until it answers. For calls that wait, see {@link #age}.
      */
     private int countedBytes;
 
@@ -75,8 +76,8 @@ final class MessageAssembler {
     }
 
     /**
-     * Releases the memory budget of a complete request after this method was called the given number of times. By then, the node has passed
-     * it on.
+     * Stops counting the memory of a complete request after the given number of sweeps. By then, the node has passed the request to the
+     * store.
      */
     void age(final int mostSweeps) {
         if (!isWithinMessage() && ++sweepsSinceComplete > mostSweeps) {
@@ -84,7 +85,7 @@ final class MessageAssembler {
         }
     }
 
-    /** Gives all memory back. */
+    /** Releases all memory. */
     void release() {
         forget();
         count(0);
@@ -105,7 +106,7 @@ final class MessageAssembler {
         message = Arrays.copyOf(message, capacity);
     }
 
-    /** Returns the original of a compressed request. It has the same limits as a request that is not compressed. */
+    /** Decompresses a request. The result has the same limits as an uncompressed request. */
     private byte[] decompress() {
         final byte[] original = Compression.decompress(headers, message, server.maxMessageBytes + 1);
         checkLength(original.length);

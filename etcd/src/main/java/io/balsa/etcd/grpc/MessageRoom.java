@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the memory of the messages that all connections are receiving, or sending.
+ * Counts the memory of one kind of message, such as requests or answers, over all connections.
  *
  * <p>Threading: any thread.
  */
@@ -17,7 +17,7 @@ final class MessageRoom {
         this.limitBytes = limitBytes;
     }
 
-    /** Counts more bytes, or fewer if the number is negative. */
+    /** Adds bytes to the count. A negative number releases bytes. */
     void add(final long bytes) {
         usedBytes.addAndGet(bytes);
     }
@@ -26,7 +26,9 @@ final class MessageRoom {
         return hasReached(limitBytes);
     }
 
-    /** Returns whether the reserve is used up, too. The reserve is half as large as the normal limit. */
+    /**
+     * Returns whether the reserve is used up, too. The reserve is extra memory above the normal limit, and is half as large as that limit.
+     */
     boolean isReserveFull() {
         return hasReached(limitBytes + limitBytes / 2);
     }
@@ -39,7 +41,7 @@ final class MessageRoom {
         return isFull;
     }
 
-    /** Returns whether the room has been full since the last call. */
+    /** Returns whether a check has found the memory full since the last call. */
     boolean takeWasFull() {
         return wasFull.getAndSet(false);
     }

@@ -27,7 +27,7 @@ final class SendScheduler implements Runnable {
         this.frames = frames;
     }
 
-    /** Gives a stream a turn if it has something to send, and has no turn yet. */
+    /** Adds a stream to the queue if it has something to send and is not in the queue yet. */
     void offer(final GrpcStream stream) {
         if (!stream.hasTurn && stream.sendableBytes() > 0) {
             stream.hasTurn = true;
@@ -57,7 +57,7 @@ final class SendScheduler implements Runnable {
         schedule();
     }
 
-    /** Sends after the tasks that are already queued on the thread, so that their frames share a write. */
+    /** Schedules the sending after the tasks that are already queued on the thread. The frames of these tasks then share one write. */
     void schedule() {
         if (!isScheduled) {
             isScheduled = true;

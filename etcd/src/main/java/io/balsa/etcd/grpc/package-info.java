@@ -5,7 +5,7 @@
  *   GrpcServer         what all connections share
  *     MessageRoom      limits the memory of messages
  *   GrpcConnection     the frames of one client
- *     FrameWriter      the frames for it
+ *     FrameWriter      the frames to that client
  *     SendScheduler    which stream may send next
  *   GrpcStream         one call
  *     MessageAssembler its requests, from frames

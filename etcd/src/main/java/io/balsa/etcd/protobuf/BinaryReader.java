@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads messages in the binary format. Fields that the record does not have are skipped, as newer clients may send them.
+ * Reads messages in the binary format. Fields that the record does not have are skipped, because newer clients may send them.
  *
- * <p>Threading: one thread. Ownership: the messages contain copies.
+ * <p>Threading: one thread. Ownership: the messages contain copies of the input bytes.
  */
 public final class BinaryReader {
-    /** Messages may contain messages up to this depth, so that no request can overflow the stack. */
+    /** Maximum depth of nested messages, so that no request can overflow the stack. */
     private static final int MAX_DEPTH = 256;
 
     private static final int FIXED_64 = 1;
@@ -134,7 +134,7 @@ public final class BinaryReader {
         return (int) length;
     }
 
-    /** Reads a length prefix, and makes the end of these bytes the current end. Returns the old one. */
+    /** Reads a length prefix, and limits further reading to that many bytes. Returns the previous end. */
     private int enter() {
         final int outerEnd = end;
         final int length = readLength();

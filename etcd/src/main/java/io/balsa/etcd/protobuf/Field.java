@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 
 /**
  * Overrides the number, name or sign of a record component. By default, the number of a field is the position of its component, starting at
- * 1, and its name is the name of the component in snake case.
+ * 1. The default name is the name of the component in snake case.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

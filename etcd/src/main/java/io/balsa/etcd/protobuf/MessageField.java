@@ -28,7 +28,10 @@ final class MessageField {
 
     private final MethodHandle getter;
 
-    /** Set at its first use, because a message can contain messages of its own type. Two threads may both set it, which is harmless. */
+    /**
+     * The type is looked up at its first use, because a message can contain messages of its own type. Two threads may both set this field,
+     * which is harmless.
+     */
     private @Nullable MessageType<?> messageType;
 
     /** @param position position of the component, starting at 1 */
@@ -67,7 +70,7 @@ final class MessageField {
         return name.toString();
     }
 
-    /** Returns the type of the value, or of one element, if these are messages. */
+    /** Returns the message type of the value, or of a list's elements. The field must contain messages. */
     MessageType<?> messageType() {
         MessageType<?> known = messageType;
         if (known == null) {

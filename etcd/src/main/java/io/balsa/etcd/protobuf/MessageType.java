@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record class as a type of messages. Components are {@code long}, {@code int} (unsigned), {@code boolean}, {@code String}, {@code byte[]},
- * enums, other records, or lists of these. Components that are records may be null, all others must not.
+ * Describes a record class as a message type. Components are {@code long}, {@code int} (unsigned), {@code boolean}, {@code String},
+ * {@code byte[]}, enums, other records, or lists of these. Components that are records may be null. All other components must not be null.
  *
  * <p>Threading: immutable.
  *
@@ -30,7 +30,7 @@ public final class MessageType<T extends Record> {
     private final Class<T> recordClass;
     private final MethodHandle constructor;
     private final @Nullable Object[] defaults;
-    /** Position of the field for each number. A dense table, because the numbers are small. */
+    /** Position of the field for each number. An array is enough, because the numbers are small. */
     private final int[] positions;
 
     private final Map<String, Integer> positionsByName = new HashMap<>();

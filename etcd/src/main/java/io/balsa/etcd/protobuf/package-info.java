@@ -8,8 +8,8 @@
  *   JsonReader, JsonWriter        JSON format
  * </pre>
  *
- * <p>A record is the only definition of its message: the build needs no compiler for Protocol Buffers, and there is no generated code.
- * The package supports what etcd's messages use. Maps, floating-point numbers and fixed-length integers are not part of it.
+ * <p>A record is the only definition of its message: the build needs no compiler for Protocol Buffers, and there is no generated code. The
+ * package supports what etcd's messages use. It does not support maps, floating-point numbers or fixed-length integers.
  */
 @NullMarked
 package io.balsa.etcd.protobuf;
