@@ -242,11 +242,16 @@ class PipelinedClientTest {
                 .hasMessageContaining("node's clusterId=77");
     }
 
+    /** The rest of the poll must not use a closed selector, for example to connect to the node for queries again. */
     @Test
     void shouldReportNothingMoreWhenClosedFromTheHandler() {
         final PipelinedClient[] self = new PipelinedClient[1];
         final List<Long> told = new ArrayList<>();
-        self[0] = driver.open(ClientConfig.of(cluster.members()), new ReplyHandler() {
+        final ClientConfig config = ClientConfig.builder()
+                .members(cluster.members())
+                .readFrom(cluster.address(2))
+                .build();
+        self[0] = driver.open(config, new ReplyHandler() {
             @Override
             public void onCommandReply(
                     final long sequence,
@@ -277,6 +282,8 @@ class PipelinedClientTest {
         driver.pollOnce();
         cluster.runUntil(() -> cluster.applied.size() == 2);
         cluster.step();
+        // After the connect timeout, a closed connection would be opened again at once.
+        driver.clock().advanceMicros(config.connectTimeoutNs() / 1_000);
 
         driver.runUntil(() -> !told.isEmpty());
         cluster.runUntil(() -> cluster.sessions.isEmpty());

@@ -1,5 +1,6 @@
 package io.balsa.simulation;
 
+import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.spi.AbstractSelectableChannel;
@@ -39,6 +40,9 @@ final class SimSelector extends AbstractSelector {
     @Override
     protected SelectionKey register(
             final AbstractSelectableChannel channel, final int ops, final @Nullable Object attachment) {
+        if (!isOpen()) {
+            throw new ClosedSelectorException();
+        }
         final SimChannel source = (SimChannel) channel;
         final SimKey key = new SimKey(this, channel, source);
         key.attach(attachment);

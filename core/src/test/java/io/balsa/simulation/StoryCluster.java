@@ -89,6 +89,14 @@ final class StoryCluster {
         return network;
     }
 
+    SimTcp tcp() {
+        return tcp;
+    }
+
+    SimScheduler scheduler() {
+        return scheduler;
+    }
+
     SimRandom random() {
         return random;
     }

@@ -9,11 +9,13 @@ import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;
 import io.balsa.node.SteppedNode;
 import io.balsa.node.ThreadingMode;
+import io.balsa.statemachine.StateMachine;
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoryNode {
     static final int PEER_PORT = 7_000;
+    static final int CLIENT_PORT = 8_000;
     static final int SNAPSHOT_ENTRIES = 100;
 
-    private static final int CLIENT_PORT = 8_000;
     private static final int SMALL_BYTES = 64 << 10;
     private static final int MOST_CYCLES = 16;
 
@@ -43,6 +45,8 @@ final class StoryNode {
     private final NodeConfig.Builder config;
     private final Set<Part> paused = EnumSet.noneOf(Part.class);
 
+    private Supplier<StateMachine> machines =
+            () -> new RegisterMachine(1, operationId -> Long.BYTES, (index, sessionId, operationId, hash) -> {});
     private SimDisk disk = new SimDisk();
     private @Nullable SteppedNode node;
     private @Nullable Throwable failure;
@@ -83,10 +87,14 @@ final class StoryNode {
         config.set(setting, value);
     }
 
+    /** Changes the state machine for the next start. */
+    void use(final Supplier<StateMachine> newMachines) {
+        machines = newMachines;
+    }
+
     void start() {
         seenIndex = 0;
-        final RegisterMachine machine =
-                new RegisterMachine(1, operationId -> Long.BYTES, (index, sessionId, operationId, hash) -> {});
+        final StateMachine machine = machines.get();
         node = SteppedNode.launch(environments.apply(disk), config.build(), machine, (id, reason) -> failure = reason);
     }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A run that plays each of the {@link Stories} on a new cluster. The seed determines timeouts, delays and the numbers of entries.
+ * A run that plays each story on a new cluster. The seed determines timeouts, delays and the numbers of entries.
  *
  * <p>Threading: one thread.
  */
@@ -22,6 +22,12 @@ final class StoryRun {
             new Story("one of two is emptied", Stories::oneOfTwoVotersIsEmptied),
             new Story("joint membership left on request", Stories::jointMembershipIsLeftOnRequest),
             new Story("taken for a witness", Stories::nodeIsTakenForAWitness),
+            new Story("blocking call in a callback", ClientStories::callbackBlocks),
+            new Story("null from a caller", ClientStories::callerPassesNull),
+            new Story("closed by the handler", ClientStories::handlerCloses),
+            new Story("leaders with different limits", ClientStories::limitsDifferBetweenLeaders),
+            new Story("late copy of an abandoned command", ClientStories::abandonedCommandArrivesLate),
+            new Story("command behind its time", ClientStories::commandWaitsBehindItsTime),
             new Story("stalled handshakes", Stories::handshakesStall));
 
     private final long seed;

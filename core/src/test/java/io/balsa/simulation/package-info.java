@@ -79,7 +79,8 @@
  *       a small disk. {@link io.balsa.simulation.SlowLinkRun} checks that the leader stays, and that little is sent twice.
  *   <li>Plan {@code stories} follows scripts, for orders of events that random faults hardly ever produce: a term with two leaders, a
  *       snapshot of a later leader, one of two voters with an empty disk, stalled TLS handshakes. {@link io.balsa.simulation.StoryRun} lists
- *       them. It always has five nodes.
+ *       them. It always has five nodes. In {@link io.balsa.simulation.ClientStories}, real clients meet late copies, other limits and
+ *       mistakes of their callers.
  *   <li>In all plans, every second client reads from any node. In three of ten runs, the state machines also use timers
  *       ({@link io.balsa.simulation.AlarmMachine}) and know the sessions ({@link io.balsa.simulation.SessionMachine}).
  * </ul>
