@@ -137,7 +137,7 @@ final class StoryClients implements ReplyHandler {
     /** Waits until the pipelined client reports a command with the expected status. */
     void awaitResult(final long number, final ResponseStatus expected) {
         cluster.await("command " + number + " has a result", () -> commandResults.containsKey(number));
-        final ResponseStatus status = commandResults.get(number);
+        final ResponseStatus status = Objects.requireNonNull(commandResults.get(number));
         SimViolation.require(status == expected, StoryCluster.PROPERTY, "command=%d, status=%s", number, status);
     }
 
