@@ -82,6 +82,15 @@ final class SimSocket extends SocketChannel implements SimChannel {
         out = newOut;
     }
 
+    /** See {@link SimStream#delay}. */
+    void delayOutput(final long untilNs) {
+        connected(out).delay(untilNs);
+    }
+
+    boolean hasUnread() {
+        return connected(in).hasUnread();
+    }
+
     void setRemote(final SocketAddress address) {
         remoteAddress = address;
     }

@@ -58,6 +58,15 @@ final class SimSockets extends SelectorProvider {
         }
     }
 
+    /** Delays all further output on the open connections until a time. New connections are not affected. */
+    void delayOutput(final long untilNs) {
+        for (final Channel channel : open) {
+            if (channel instanceof SimSocket socket && socket.isConnected()) {
+                socket.delayOutput(untilNs);
+            }
+        }
+    }
+
     /** Sets whether the process can open more files and sockets. */
     void lackDescriptors(final boolean lacks) {
         lacksDescriptors = lacks;

@@ -65,6 +65,11 @@ final class SimStream implements Runnable {
         sendAgain();
     }
 
+    /** Lets nothing that is sent from now on arrive before a time. */
+    void delay(final long untilNs) {
+        lastArrivalNs = Math.max(lastArrivalNs, untilNs);
+    }
+
     /** Sends data again that did not arrive. */
     void sendAgain() {
         lastArrivalNs = tcp.arrive(lastArrivalNs, route.delayNs(), this);

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,11 @@ final class SimTcp {
         final SimSockets sockets = new SimSockets(this, host, owner);
         processes.put(host, sockets);
         return sockets;
+    }
+
+    /** Returns the sockets of the newest process on a host. */
+    SimSockets socketsOf(final String host) {
+        return Objects.requireNonNull(processes.get(host));
     }
 
     /** The process of a host has ended, if there was one. The other ends are notified, or notice it when they send data. */

@@ -10,6 +10,7 @@ import io.balsa.network.NodeIdentity;
 import io.balsa.network.Transport;
 import io.balsa.node.Environment;
 import io.balsa.node.NodeConfig;
+import io.balsa.node.NodeSetting;
 import io.balsa.node.SteppedEnvironment;
 import io.balsa.tls.TlsConfig;
 import java.util.ArrayList;
@@ -82,6 +83,15 @@ final class StoryCluster {
     SimTcp useSockets(final TlsConfig tls) {
         firstNodeTls = tls;
         tcp.widen();
+        return tcp;
+    }
+
+    /** Starts nodes with their real transport, and returns its network. Node 1 leads, because the others get long election timeouts. */
+    SimTcp leadOverSockets(final int... nodeIds) {
+        useSockets(TlsConfig.OFF);
+        nodes.subList(1, SIZE).forEach(node -> node.set(NodeSetting.ELECTION_TICKS, 100));
+        start(nodeIds);
+        await("node 1 leads", node(1)::isLeader);
         return tcp;
     }
 

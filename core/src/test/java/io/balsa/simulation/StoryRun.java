@@ -28,6 +28,13 @@ final class StoryRun {
             new Story("leaders with different limits", ClientStories::limitsDifferBetweenLeaders),
             new Story("late copy of an abandoned command", ClientStories::abandonedCommandArrivesLate),
             new Story("command behind its time", ClientStories::commandWaitsBehindItsTime),
+            new Story("absurd term", MessageStories::termIsAbsurd),
+            new Story("absurd remembered index", MessageStories::rememberedIndexIsAbsurd),
+            new Story("acknowledgement of a lost disk", MessageStories::acknowledgementOutlivesItsDisk),
+            new Story("late transfer and an old copy", MessageStories::transferMeetsAnOldCopy),
+            new Story("no file descriptors", PortStories::descriptorsRunOut),
+            new Story("leader stops reading", PortStories::leaderStopsReading),
+            new Story("crowd of clients", PortStories::crowdConnects),
             new Story("stalled handshakes", Stories::handshakesStall));
 
     private final long seed;

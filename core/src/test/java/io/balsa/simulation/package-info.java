@@ -80,7 +80,8 @@
  *   <li>Plan {@code stories} follows scripts, for orders of events that random faults hardly ever produce: a term with two leaders, a
  *       snapshot of a later leader, one of two voters with an empty disk, stalled TLS handshakes. {@link io.balsa.simulation.StoryRun} lists
  *       them. It always has five nodes. In {@link io.balsa.simulation.ClientStories}, real clients meet late copies, other limits and
- *       mistakes of their callers.
+ *       mistakes of their callers. In {@link io.balsa.simulation.MessageStories}, one message of a member is wrong or late. In
+ *       {@link io.balsa.simulation.PortStories}, a node is short of file descriptors, time or memory.
  *   <li>In all plans, every second client reads from any node. In three of ten runs, the state machines also use timers
  *       ({@link io.balsa.simulation.AlarmMachine}) and know the sessions ({@link io.balsa.simulation.SessionMachine}).
  * </ul>
