@@ -112,6 +112,16 @@ final class StoryNode {
         start();
     }
 
+    /** Gives the stopped node a disk for its next start, with the data directory of the given owner. */
+    void use(final SimDisk other, final int ownerId) {
+        disk = other;
+        config.dataDirectory(SimSettings.directoryOf(ownerId));
+    }
+
+    SimDisk disk() {
+        return disk;
+    }
+
     void pause(final Part part) {
         paused.add(part);
     }

@@ -35,6 +35,13 @@ final class StoryRun {
             new Story("no file descriptors", PortStories::descriptorsRunOut),
             new Story("leader stops reading", PortStories::leaderStopsReading),
             new Story("crowd of clients", PortStories::crowdConnects),
+            new Story("nodes exchange disks", DiskStories::nodesExchangeDisks),
+            new Story("clusters exchange disks", DiskStories::clustersExchangeDisks),
+            new Story("candidate of another origin", DiskStories::candidateHasAnotherOrigin),
+            new Story("old copies of a majority", DiskStories::majorityGetsOldCopies),
+            new Story("received snapshot not synced", DiskStories::receivedSnapshotIsNotSynced),
+            new Story("no name for a segment", DiskStories::nextSegmentGetsNoName),
+            new Story("damaged record of a peer", DiskStories::recordOfAPeerIsDamaged),
             new Story("stalled handshakes", Stories::handshakesStall));
 
     private final long seed;

@@ -82,6 +82,7 @@
  *       them. It always has five nodes. In {@link io.balsa.simulation.ClientStories}, real clients meet late copies, other limits and
  *       mistakes of their callers. In {@link io.balsa.simulation.MessageStories}, one message of a member is wrong or late. In
  *       {@link io.balsa.simulation.PortStories}, a node is short of file descriptors, time or memory.
+ *       In {@link io.balsa.simulation.DiskStories}, a majority exchanges its disks or gets old copies.
  *   <li>In all plans, every second client reads from any node. In three of ten runs, the state machines also use timers
  *       ({@link io.balsa.simulation.AlarmMachine}) and know the sessions ({@link io.balsa.simulation.SessionMachine}).
  * </ul>
