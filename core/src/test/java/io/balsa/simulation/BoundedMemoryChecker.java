@@ -28,26 +28,9 @@ final class BoundedMemoryChecker {
     private static final int OTHER_FILES = FILES_OF_ONE_KIND + UNFINISHED_FILES + PARTIAL_SNAPSHOTS;
 
     private final SimCluster cluster;
-    /** Most segments in the log of each node, including the spare, that this checker has seen. */
-    private final int[] mostSegments;
 
     BoundedMemoryChecker(final SimCluster cluster) {
         this.cluster = cluster;
-        mostSegments = new int[cluster.machines().size() + 1];
-    }
-
-    /** Reads the length of each log. Call this often while logs grow. */
-    void observe() {
-        cluster.machines().forEach(this::observe);
-    }
-
-    private void observe(final SimMachine machine) {
-        final SteppedNode node = machine.node();
-        if (node != null) {
-            final int nodeId = machine.nodeId();
-            mostSegments[nodeId] = Math.max(
-                    mostSegments[nodeId], node.node().status().logUsage().segments() + 1);
-        }
     }
 
     /** Checks all nodes during the faults. */
@@ -85,9 +68,8 @@ final class BoundedMemoryChecker {
         final long sessions = node.sessionCount();
         require(nodeId, "entries in the log", entries, patience * settings.mostLogEntries());
         require(nodeId, "mapped bytes", node.node().status().logUsage().mappedBytes(), settings.mostMappedBytes());
-        observe(machine);
         checkFiles(
-                nodeId,
+                machine,
                 patience,
                 machine.disk().files().stream()
                         .filter(file -> !machine.diskTrouble().hasRefused(file))
@@ -106,7 +88,8 @@ final class BoundedMemoryChecker {
     /**
      * The node keeps as many old segments for reuse as the log had. Files that a repair or a start moved aside are left to the operator.
      */
-    private void checkFiles(final int nodeId, final int patience, final List<Path> files) {
+    private void checkFiles(final SimMachine machine, final int patience, final List<Path> files) {
+        final int nodeId = machine.nodeId();
         final long segments = count(files, FileKind.SEGMENT);
         final long snapshots = count(files, FileKind.SNAPSHOT);
         final long others = files.stream()
@@ -114,7 +97,7 @@ final class BoundedMemoryChecker {
                         .count()
                 - segments
                 - snapshots;
-        require(nodeId, "segments", segments, 2L * patience * mostSegments[nodeId]);
+        require(nodeId, "segments", segments, 2L * patience * machine.mostSegments());
         require(nodeId, "snapshots", snapshots, SimSettings.SNAPSHOTS_RETAINED);
         require(nodeId, "other files", others, OTHER_FILES);
     }

@@ -272,10 +272,6 @@ final class FullDisksChecker {
     }
 
     private void pass(final long ns) {
-        final long endNs = cluster.scheduler().nowNs() + ns;
-        while (cluster.scheduler().nowNs() < endNs) {
-            cluster.scheduler().runUntil(Math.min(endNs, cluster.scheduler().nowNs() + STEP_NS));
-            memory.observe();
-        }
+        cluster.scheduler().runUntil(cluster.scheduler().nowNs() + ns);
     }
 }

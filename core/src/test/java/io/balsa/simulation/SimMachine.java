@@ -39,6 +39,7 @@ final class SimMachine implements RegisterMachine.Listener {
     private long downUntilNs;
     private Survival survival = Survival.FORCED_ONLY;
     private int starts;
+    private int mostSegments;
 
     SimMachine(final int nodeId, final SimCluster cluster, final NodeWatch watch) {
         this.nodeId = nodeId;
@@ -114,6 +115,16 @@ final class SimMachine implements RegisterMachine.Listener {
     /** Returns the duration of the next sync. */
     long syncNs() {
         return (long) (Math.max(slowness, syncSlowness) * (LEAST_SYNC_NS + random.exponential(AVERAGE_SYNC_NS)));
+    }
+
+    /** Records the length of the node's log, which may have grown. */
+    void measureLog(final SteppedNode running) {
+        mostSegments = Math.max(mostSegments, running.node().status().logUsage().segments() + 1);
+    }
+
+    /** Returns the most segments that a log on this machine has had, including the spare. */
+    int mostSegments() {
+        return mostSegments;
     }
 
     /** The node starts a duty cycle. */

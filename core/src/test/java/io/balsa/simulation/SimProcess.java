@@ -71,6 +71,7 @@ final class SimProcess {
                 read,
                 mostRead);
         busyUntilNs = scheduler.nowNs() + machine.slowed(read / READ_BYTES_PER_NS);
+        machine.measureLog(node);
         watch.onStart(node);
         wakeUp();
     }
@@ -193,6 +194,7 @@ final class SimProcess {
             return;
         }
         if (running.isSyncRequested()) {
+            machine.measureLog(running);
             syncThread.wakeUp();
         }
         planTick(running);
