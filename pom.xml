@@ -494,17 +494,9 @@
   </build>
 
   <profiles>
-    <!--
-      Error Prone, Checkstyle and the formatter check this repository. They are off when Balsa is a module of another build: Error Prone
-      needs the flags of .mvn/jvm.config, which Maven reads from the directory of the whole build alone.
-    -->
+    <!-- Error Prone, NullAway and Checkstyle. They take minutes for all modules, so only `.ci/run` turns them on. -->
     <profile>
-      <id>checks</id>
-      <activation>
-        <file>
-          <exists>${maven.multiModuleProjectDirectory}/.mvn/checkstyle.xml</exists>
-        </file>
-      </activation>
+      <id>analysis</id>
       <build>
         <plugins>
           <plugin>
@@ -559,7 +551,22 @@
               </execution>
             </executions>
           </plugin>
-
+        </plugins>
+      </build>
+    </profile>
+    <!--
+      Checks the format. It is off when Balsa is a module of another build: the formatter needs the flags of .mvn/jvm.config, which Maven
+      reads only from the directory of the whole build.
+    -->
+    <profile>
+      <id>checks</id>
+      <activation>
+        <file>
+          <exists>${maven.multiModuleProjectDirectory}/.mvn/checkstyle.xml</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.balsa.node.RaftNode;
 import io.balsa.testing.Ports;
+import io.balsa.testing.Thorough;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -109,6 +110,7 @@ class ModuleTest {
         assertThat(said).contains("--node-id");
     }
 
+    @Thorough
     @Test
     void shouldRequireEachModuleOfTheJdkThatItUses() {
         final ModuleDescriptor module =

@@ -26,9 +26,11 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the files that a killed run leaves behind. */
+@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
 class KilledRunTest {
     /** An error that no code handles. Nothing is written afterwards, as after {@code kill -9}. */
     private static final Error KILL = new Error("killed");

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reports of earlier results. */
@@ -67,6 +68,7 @@ class ReportCommandTest {
         assertThat(directory.path().resolve("report").resolve("index.html")).isRegularFile();
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldEndAsTheRunDidWhenItIsShownAgain() throws IOException, ProfileException {
         final RunDirectory run = SampleRun.write(results);

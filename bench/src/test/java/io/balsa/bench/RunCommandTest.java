@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class RunCommandTest {
@@ -74,6 +75,7 @@ class RunCommandTest {
         assertThat(Files.readString(directory.report())).contains("<a href=\"../../../history.html\">history</a>");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldReportTheRunWhenTheHistoryIsDamaged(@TempDir final Path home) throws IOException, ProfileException {
         final RunDirectory directory = SampleRun.write(home.resolve("results").resolve("runs"));
@@ -101,6 +103,7 @@ class RunCommandTest {
                                 + " from 1 to 65535, and a comma between two addresses; see bench run --help");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldReportThatNoNodeAnswersWhenTheClusterDoesNotExist() {
         final StringWriter said = new StringWriter();

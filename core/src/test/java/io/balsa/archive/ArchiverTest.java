@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.EntryFrame;
 import io.balsa.disk.SimDisk;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -291,6 +292,7 @@ class ArchiverTest {
         assertThat(node.spans()).containsExactly("300..303");
     }
 
+    @Thorough
     @ParameterizedTest
     @EnumSource(SimDisk.Survival.class)
     void shouldBeUndamagedAndContinueAfterAPowerCutAtAnyStep(final SimDisk.Survival survival) {

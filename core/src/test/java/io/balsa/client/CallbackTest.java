@@ -3,6 +3,7 @@ package io.balsa.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.Replies.Told;
+import io.balsa.testing.Thorough;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,6 +63,7 @@ class CallbackTest {
     }
 
     /** Some commands are longer than the reusable requests. */
+    @Thorough
     @Test
     void shouldKeepEachCommandCompleteWhenLengthsDiffer() {
         final String longText = "x".repeat(4000);

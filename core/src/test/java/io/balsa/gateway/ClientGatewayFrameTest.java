@@ -10,6 +10,7 @@ import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.client.ClientRefusedDecoder;
 import io.balsa.codec.sbe.client.CommandReplyDecoder;
 import io.balsa.codec.sbe.client.LeaderChangeDecoder;
+import io.balsa.testing.Thorough;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -138,6 +139,7 @@ class ClientGatewayFrameTest {
         assertThat(cluster.applied).containsExactly("a", "b");
     }
 
+    @Thorough
     @Test
     void shouldAcceptEveryFrameWhereverTheStreamIsSplit() {
         final RawClient client = gateway.openSession();

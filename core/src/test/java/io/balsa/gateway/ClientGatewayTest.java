@@ -19,6 +19,7 @@ import io.balsa.codec.sbe.client.SessionOpenedDecoder;
 import io.balsa.link.Link;
 import io.balsa.testing.ManualClock;
 import io.balsa.testing.Ports;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -196,6 +197,7 @@ class ClientGatewayTest {
         assertThat(client.frameCount()).isEqualTo(1);
     }
 
+    @Thorough
     @Test
     void shouldDisconnectAClientWhenItDoesNotReadItsReplies() {
         final RawClient slow = gateway.openSession();

@@ -11,6 +11,7 @@ import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
 import io.balsa.testing.Background;
 import io.balsa.testing.SmallNode;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -37,6 +38,7 @@ class EmbeddedMemberTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldStartAndServeWhenTheOtherNodesStartLater() {
         final KvClient first = start(1);
@@ -61,6 +63,7 @@ class EmbeddedMemberTest {
                 .hasMessageContaining("this is the port for other nodes");
     }
 
+    @Thorough
     @Test
     void shouldTryTheOtherAddressesWhenOnlyTheFirstIsAPeerPort() {
         start(1);

@@ -8,6 +8,7 @@ import io.balsa.client.ReadMode;
 import io.balsa.statemachine.CommandRejectedException;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -59,6 +60,7 @@ class KvUsersTest {
                 .hasSize(1);
     }
 
+    @Thorough
     @Test
     void shouldShowUsersOnlyTheirOwnRightsWithoutThePassword() {
         withoutUser.login("admin", "strong").users().putRole("other");
@@ -70,6 +72,7 @@ class KvUsersTest {
         rejected(KvStatus.USER_REQUIRED, () -> withoutUser.users().readOwn());
     }
 
+    @Thorough
     @Test
     void shouldRejectRequestsWithoutAValidLogin() {
         rejected(KvStatus.USER_REQUIRED, () -> withoutUser.put(bytes("app/1"), VALUE));
@@ -88,6 +91,7 @@ class KvUsersTest {
         withoutUser.put(bytes("any"), VALUE);
     }
 
+    @Thorough
     @Test
     void shouldKeepTheRolesWhenOnlyThePasswordIsSet() {
         withoutUser.login("admin", "strong").users().setPassword("ann", "new");
@@ -96,6 +100,7 @@ class KvUsersTest {
         rejected(KvStatus.WRONG_PASSWORD, () -> withoutUser.login("ann", "secret"));
     }
 
+    @Thorough
     @Test
     void shouldKeepAUserWhoCanChangeTheRights() {
         final KvUsers users = withoutUser.login("admin", "strong").users();
@@ -116,6 +121,7 @@ class KvUsersTest {
     }
 
     /** For example because a variable is not set. Clients of etcd can create such a user. */
+    @Thorough
     @Test
     void shouldCreateNoUserWithoutAPasswordButKeepAnExistingOne() {
         final KvUsers users = withoutUser.login("admin", "strong").users();
@@ -128,6 +134,7 @@ class KvUsersTest {
         withoutUser.login("bob", "").put(bytes("app/1"), VALUE);
     }
 
+    @Thorough
     @Test
     void shouldAllowOnlyRootToAdministerTheCluster() {
         final byte[] ann = KvLogin.token(this::command, this::query, "ann", "secret");
@@ -143,6 +150,7 @@ class KvUsersTest {
         kv.machine.checkAdministrator(new byte[0]);
     }
 
+    @Thorough
     @Test
     void shouldKnowUsersAndLoginsWhenASnapshotWasLoaded() throws IOException {
         final byte[] query = KvRead.of(KvRange.all()).toQuery();
@@ -187,6 +195,7 @@ class KvUsersTest {
     }
 
     /** Each put needs the rights for all keys of its lease, because the end of the lease deletes them. */
+    @Thorough
     @Test
     void shouldCheckTheRightsForALeaseWithVeryManyKeys() {
         final KvClient ann = withoutUser.login("ann", "secret");

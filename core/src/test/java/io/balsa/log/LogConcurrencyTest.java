@@ -14,6 +14,7 @@ import io.balsa.disk.FileDisk;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.testing.Background;
+import io.balsa.testing.Thorough;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ class LogConcurrencyTest {
     private static final int CUT_EVERY = 1000;
 
     /** For a short segment, the offset index has one offset; for a longer one, eight. */
+    @Thorough
     @ParameterizedTest
     @ValueSource(ints = {LogConfig.MIN_SEGMENT_BYTES, 256 * 1024})
     void shouldReadTheAppendedEntriesWhenOtherThreadsSyncAndRead(final int segmentBytes, @TempDir final Path folder) {

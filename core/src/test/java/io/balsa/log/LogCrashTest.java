@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.PowerCut;
 import io.balsa.disk.SimDisk.Survival;
+import io.balsa.testing.Thorough;
 import io.balsa.testing.Thoroughness;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ class LogCrashTest {
                 .flatMap(name -> Stream.of(Survival.values()).map(survival -> Arguments.of(name, survival)));
     }
 
+    @Thorough
     @ParameterizedTest
     @MethodSource("scenariosAndSurvivals")
     void shouldHaveAllDurableEntriesWhenThePowerIsCutAtAnyOperation(

@@ -11,6 +11,7 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -66,6 +67,7 @@ class LogDamageTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldOpenWithAllEntriesOrNotAtAllWhenAnyByteIsFlipped() {
         int opened = 0;

@@ -11,6 +11,7 @@ import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.PowerCut;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
+import io.balsa.testing.Thorough;
 import io.balsa.testing.Thoroughness;
 import java.util.List;
 import java.util.Random;
@@ -86,6 +87,7 @@ class LogFaultTest {
     }
 
     /** The data read by the first start may only be in the page cache. The node must not rely on it before it is durable. */
+    @Thorough
     @ParameterizedTest
     @EnumSource(LogScenario.class)
     void shouldHaveAllDurableEntriesWhenThePowerIsCutDuringARestartAfterAnyFailure(final LogScenario scenario) {
@@ -113,6 +115,7 @@ class LogFaultTest {
     }
 
     /** The same applies to the writes of recovery itself: removed entries must not come back. */
+    @Thorough
     @ParameterizedTest
     @EnumSource(LogScenario.class)
     void shouldKeepRecoveredEntriesAfterAFailedRecoveryWhenThePowerIsCutLater(final LogScenario scenario) {

@@ -16,6 +16,7 @@ import io.balsa.disk.FileDisk;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -241,6 +242,7 @@ class SegmentReuseTest {
      * Frames of the same length fill sectors and pages exactly, and a few more entries do not reach the end of the page. The entries that
      * replace a torn tail may have a lower term (figure 8 of the paper).
      */
+    @Thorough
     @ParameterizedTest
     @ValueSource(ints = {36, 52, 68, 84, 100})
     void shouldHaveExactlyTheEntriesAppendedAfterATornTailOfSmallEntries(final int payloadLength) {

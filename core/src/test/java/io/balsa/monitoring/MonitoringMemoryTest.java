@@ -3,6 +3,7 @@ package io.balsa.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Thorough;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A state machine has used all direct memory of the JVM. If health checks failed then, a node that works would be restarted. */
+@Thorough
 class MonitoringMemoryTest {
     @Test
     void shouldAnswerWhenThereIsNoDirectMemory() throws Exception {

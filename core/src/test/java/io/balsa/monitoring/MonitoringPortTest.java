@@ -3,6 +3,7 @@ package io.balsa.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -80,6 +81,7 @@ class MonitoringPortTest {
         assertThat(request("GET /long HTTP/1.1\r\n\r\n")).hasSizeGreaterThan(8 << 20);
     }
 
+    @Thorough
     @Test
     void shouldAnswerWhileManyOtherClientsSendAndReadNothing() throws IOException {
         final List<Socket> silent = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.example.ReplicatedCounter;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests of an operator that arrive between the same two duty cycles. */
+@Thorough
 class AdminRequestsTest {
     @TempDir
     private Path directory;

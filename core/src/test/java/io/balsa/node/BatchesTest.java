@@ -6,6 +6,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedClient;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A service that flushes a database at the end of each batch. */
+@Thorough
 class BatchesTest {
     private static final Codecs<Long, String, Long> CODECS = new Codecs<>(Codec.LONG, Codec.STRING, Codec.LONG);
     private static final int COMMANDS = 200;

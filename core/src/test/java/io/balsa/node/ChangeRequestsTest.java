@@ -9,6 +9,7 @@ import io.balsa.client.ClientException;
 import io.balsa.client.ClusterChange;
 import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,6 +50,7 @@ class ChangeRequestsTest {
         assertThat(change(ClusterOperation.REMOVE, 4)).isEqualTo("voters=(1 2 3)");
     }
 
+    @Thorough
     @Test
     void shouldKeepTheLeaderWhenItsRemovalIsRefused() {
         cluster.stop(3);
@@ -62,6 +64,7 @@ class ChangeRequestsTest {
         });
     }
 
+    @Thorough
     @Test
     void shouldReturnTheReasonWhenAChangeIsInvalid() {
         assertThatThrownBy(() -> change(ClusterOperation.LEAD, 4))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.log.SyncPolicy;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Thorough;
 import io.balsa.testing.Thoroughness;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three nodes and their client in a JVM that never collects garbage, so allocated memory is never released. With {@code -Dbalsa.long=true},
  * sends three times as many commands.
  */
+@Thorough
 class EpsilonClusterTest {
     private static final int COMMANDS =
             Boolean.getBoolean("balsa.long") ? 3_000_000 : Thoroughness.cases(100_000, 1_000_000);

@@ -11,6 +11,7 @@ import io.balsa.statemachine.SessionEnd;
 import io.balsa.statemachine.SessionStateMachine;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedClient;
@@ -71,6 +72,7 @@ class EventsTest {
     }
 
     /** If an evicted client opened a new session at once, two idle clients would evict each other forever. */
+    @Thorough
     @Test
     void shouldReportAnEvictedSessionAndContinueWithTheNextCommand(@TempDir final Path directory) {
         final NodeConfig config = SmallNode.config()
@@ -102,6 +104,7 @@ class EventsTest {
     }
 
     /** The new cluster counts its log entries from 1 again, so the new session of the client can have the id of the old one. */
+    @Thorough
     @Test
     void shouldSendAllEventsAfterTheClusterHasStartedAgainWithoutItsData(@TempDir final Path directory) {
         final Member[] members = LocalCluster.membersOnFreePorts(1);

@@ -8,12 +8,14 @@ import io.balsa.statemachine.StateMachine;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The state machine throws when it is asked for a snapshot. Every node asks for a snapshot, and asks again after each restart. */
+@Thorough
 class FailedSnapshotTest {
     @Test
     void shouldContinueWithoutTheSnapshot(@TempDir final Path directory) {

@@ -6,6 +6,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ReadMode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ class LocalQueriesTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldAskTheNodeOfTheProcessWhenAnotherOneLeads() {
         try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.SHARED)) {

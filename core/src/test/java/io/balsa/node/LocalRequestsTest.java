@@ -10,6 +10,7 @@ import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ class LocalRequestsTest {
     @TempDir
     private Path directory;
 
+    @Thorough
     @ParameterizedTest
     @EnumSource(names = {"SHARED", "SHARED_INLINE_SYNC"})
     void shouldAnswerInAClusterOfOne(final ThreadingMode mode) {
@@ -103,6 +105,7 @@ class LocalRequestsTest {
     }
 
     /** A blocking call there would prevent the node from answering it. */
+    @Thorough
     @Test
     void shouldNotBlockWhenTheStateMachineSendsRequests() {
         final Asker machine = new Asker();

@@ -87,6 +87,7 @@ class NodeAddressTest {
     }
 
     /** Node 1 announces no address, and is not in the settings of node 4. */
+    @Thorough
     @Test
     void shouldConnectToAFirstMemberThatWasAwayWhenTheNodeJoined() {
         begin(3);
@@ -102,6 +103,7 @@ class NodeAddressTest {
     }
 
     /** The successor has an empty disk and the lowest id, so it depends on the settings of the others. */
+    @Thorough
     @Test
     void shouldUseTheSettingsWhenTheOperatorChangesThemNodeByNode() {
         begin(3);
@@ -125,6 +127,7 @@ class NodeAddressTest {
         assertThat(add(1, 1)).isEqualTo(3);
     }
 
+    @Thorough
     @Test
     void shouldFindEachOtherWhenTheMembersInTheSettingsAreGone() {
         begin(1);
@@ -142,6 +145,7 @@ class NodeAddressTest {
         assertThat(node(2).status().members()).containsExactly(self(2), self(3));
     }
 
+    @Thorough
     @Test
     void shouldFollowALeaderThatJoinedWhileThisNodeWasDown() {
         begin(3);
@@ -157,6 +161,7 @@ class NodeAddressTest {
         assertThat(add(3, 1)).as("needs the acknowledgement of node 3").isEqualTo(1);
     }
 
+    @Thorough
     @Test
     void shouldReachALeaderThatIsNotInItsSettingsWhenItWaitsToBeAdded() {
         begin(1);
@@ -185,6 +190,7 @@ class NodeAddressTest {
         awaitSameAddresses();
     }
 
+    @Thorough
     @Test
     void shouldTakeTheNewAddressWhenAMovedNodeHasLostItsDisk() {
         begin(3);
@@ -202,6 +208,7 @@ class NodeAddressTest {
         assertThat(add(1, 1)).isEqualTo(6);
     }
 
+    @Thorough
     @Test
     void shouldWithdrawAnAddressWhenTheNodeReturnsToThatOfTheSettings() {
         begin(3);
@@ -216,6 +223,7 @@ class NodeAddressTest {
     }
 
     /** Each node knows its own new address, and that of one other node. */
+    @Thorough
     @Test
     void shouldElectALeaderWhenAllNodesComeBackWithNewAddresses() {
         begin(3);
@@ -234,6 +242,7 @@ class NodeAddressTest {
         assertThat(add(4, 1)).isEqualTo(6);
     }
 
+    @Thorough
     @Test
     void shouldUseTheSettingsWhenTheOperatorHasChangedThemAfterAnAnnouncement() {
         begin(1);
@@ -250,6 +259,7 @@ class NodeAddressTest {
         assertThat(node(1).status().members()).containsExactly(moved);
     }
 
+    @Thorough
     @Test
     void shouldStartNoSecondClusterWhenTheOnlyFirstMemberLosesItsDisk() {
         begin(1);
@@ -265,6 +275,7 @@ class NodeAddressTest {
         assertThat(add(1, 1)).isEqualTo(6);
     }
 
+    @Thorough
     @Test
     void shouldLeaveTheAddressToItsSuccessorWhenAReplacedNodeComesBack() {
         begin(3);
@@ -283,6 +294,7 @@ class NodeAddressTest {
         assertThat(node(1).status().members()).contains(successor);
     }
 
+    @Thorough
     @Test
     void shouldGiveEachNodeItsOwnIdWhenSeveralJoinAtOnce() {
         begin(3);
@@ -297,6 +309,7 @@ class NodeAddressTest {
                 .doesNotHaveDuplicates();
     }
 
+    @Thorough
     @Test
     void shouldNotUseAnIdAgainWhenItsNodeWasRemoved() {
         begin(1);
@@ -310,6 +323,7 @@ class NodeAddressTest {
     }
 
     /** The first node may only be late, and still start with its id. */
+    @Thorough
     @Test
     void shouldNotUseAnIdAgainWhenItsNodeWasRemovedBeforeItStarted() {
         begin(1);
@@ -334,6 +348,7 @@ class NodeAddressTest {
                 .hasMessageContaining("this id belongs to a member: nodeId=1");
     }
 
+    @Thorough
     @Test
     void shouldRejectAJoinWhenAMemberCannotLearnAddresses() {
         begin(2);
@@ -347,6 +362,7 @@ class NodeAddressTest {
                 .hasMessageContaining("without peer.version");
     }
 
+    @Thorough
     @Test
     void shouldListenOnTheBoundAddressWhenAnotherOneIsAdvertised() {
         final Member bound = LocalCluster.membersOnFreePorts(1)[0];

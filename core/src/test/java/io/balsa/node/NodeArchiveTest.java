@@ -11,6 +11,7 @@ import io.balsa.disk.WatchedDisk;
 import io.balsa.monitoring.Metric;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,7 @@ class NodeArchiveTest {
         assertThat(count(machine -> open().newest(() -> machine))).isEqualTo(8);
     }
 
+    @Thorough
     @Test
     void shouldServeAndReportWhileTheDirectoryIsMissing() throws IOException {
         try (LocalCluster cluster = start()) {
@@ -103,6 +105,7 @@ class NodeArchiveTest {
         assertThat(count(machine -> open().newest(() -> machine))).isEqualTo(102);
     }
 
+    @Thorough
     @Test
     void shouldRejectATimeWhenOnlyTheArchiveKnowsTimesAndWasNotRunning() throws IOException {
         Files.createDirectory(archive);

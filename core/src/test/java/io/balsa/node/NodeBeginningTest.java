@@ -8,6 +8,7 @@ import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -154,6 +155,7 @@ class NodeBeginningTest {
     }
 
     /** Node 5 starts for the first time, so it has no origin yet. It asks node 1 first, which has a newer snapshot, but of the old log. */
+    @Thorough
     @Test
     void shouldGetNoSnapshotOfTheOldLog() {
         try (LocalCluster cluster = new LocalCluster(directory, 5, ThreadingMode.INVOKER, config -> settings(config)
@@ -184,6 +186,7 @@ class NodeBeginningTest {
      * The snapshot thread of node 3 is slow. It already has all parts of the old log's snapshot when the new log reaches the node, as entries
      * or as the offer of a snapshot.
      */
+    @Thorough
     @ParameterizedTest
     @ValueSource(ints = {0, 500})
     void shouldDiscardASnapshotOfTheOldLogThatIsStillBeingWritten(final int newSnapshotEntries) {

@@ -18,6 +18,7 @@ import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.ChildJvm;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -79,6 +80,7 @@ class NodeCloseTest {
         assertThat(node.failure()).isNull();
     }
 
+    @Thorough
     @Test
     void shouldReportTheReasonWhenItsThreadIsInterrupted() throws InterruptedException {
         try (RaftNode node = launch(FatalErrorPolicy.log())) {
@@ -95,6 +97,7 @@ class NodeCloseTest {
     /**
      * This happens if {@link RaftNode#awaitStop} was interrupted, and the caller then sets the interrupt flag again and closes the node.
      */
+    @Thorough
     @Test
     void shouldWaitForItsThreadsWhenAnInterruptedThreadClosesIt() throws InterruptedException {
         final AtomicReference<RaftNode> launched = new AtomicReference<>();
@@ -154,6 +157,7 @@ class NodeCloseTest {
         RaftNode.launch(config(directory), new NumberLog(10)).close();
     }
 
+    @Thorough
     @Test
     void shouldReportThatItStoppedWhenThePolicyThrows() throws InterruptedException {
         try (RaftNode node = launch((nodeId, reason) -> {
@@ -183,6 +187,7 @@ class NodeCloseTest {
     }
 
     /** Another node may be the leader by now. */
+    @Thorough
     @Test
     void shouldNotReportLeadershipAfterItHasFailed() throws InterruptedException {
         try (RaftNode node = launch(FatalErrorPolicy.log())) {
@@ -196,6 +201,7 @@ class NodeCloseTest {
     }
 
     /** A caller that has waited may start the next node in the same directory. */
+    @Thorough
     @Test
     void shouldHaveReleasedItsFilesWhenThePolicyClosedIt() throws InterruptedException {
         final AtomicReference<RaftNode> launched = new AtomicReference<>();
@@ -208,6 +214,7 @@ class NodeCloseTest {
         RaftNode.launch(config(directory), new NumberLog(10)).close();
     }
 
+    @Thorough
     @Test
     void shouldEndTheProcessWhenThePolicyExits() throws Exception {
         final Process process = new ProcessBuilder(
@@ -229,6 +236,7 @@ class NodeCloseTest {
         breakMachine(node);
     }
 
+    @Thorough
     @ParameterizedTest
     @EnumSource(names = {"SHARED", "SHARED_INLINE_SYNC"})
     void shouldReleaseAnUnfinishedSnapshotBeforeItClosesTheStateMachine(final ThreadingMode mode) {

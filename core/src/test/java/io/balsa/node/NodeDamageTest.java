@@ -11,6 +11,7 @@ import io.balsa.log.DataDirectory;
 import io.balsa.log.LogConfig;
 import io.balsa.log.LogRepair;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -58,6 +59,7 @@ class NodeDamageTest {
     }
 
     /** This is a cluster of one, so no other member can help. */
+    @Thorough
     @Test
     void shouldUseThePreviousSnapshotWhenTheNewestIsDamaged() throws IOException {
         try (LocalCluster cluster = new LocalCluster(
@@ -83,6 +85,7 @@ class NodeDamageTest {
     }
 
     /** This is a cluster of one. It would never have a leader again if its node did not vote. */
+    @Thorough
     @Test
     void shouldLeadAfterARepairWhenTheSnapshotContainsTheDamagedEntries() throws IOException {
         try (LocalCluster cluster = new LocalCluster(
@@ -104,6 +107,7 @@ class NodeDamageTest {
     }
 
     /** It could write to the open files, but every acknowledged command would be gone after its next start. */
+    @Thorough
     @Test
     void shouldStopWhenItsDirectoryIsMovedWhileItRuns() throws IOException {
         try (LocalCluster cluster = new LocalCluster(directory, 1, ThreadingMode.SHARED)) {

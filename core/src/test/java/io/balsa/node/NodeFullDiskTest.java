@@ -48,6 +48,7 @@ class NodeFullDiskTest {
 
     private final AtomicBoolean full = new AtomicBoolean();
 
+    @Thorough
     @Test
     void shouldRejectWritesAndAnswerQueriesWhileTheDiskIsFull() {
         final Member member = LocalCluster.membersOnFreePorts(1)[0];
@@ -113,6 +114,7 @@ class NodeFullDiskTest {
     }
 
     /** There are few writes, so the full node has all entries most of the time, and gets the leadership back. */
+    @Thorough
     @Test
     void shouldAcceptWritesWhenOnlyTheDiskOfThePreferredLeaderIsFull() {
         final SimDisk[] disks = {new SimDisk(), new SimDisk(), new SimDisk()};

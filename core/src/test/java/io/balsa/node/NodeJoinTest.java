@@ -9,6 +9,7 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.StorageException;
 import io.balsa.example.ReplicatedCounter;
+import io.balsa.testing.Thorough;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** New nodes join a cluster that already has data. */
+@Thorough
 class NodeJoinTest {
     private final Member[] members = LocalCluster.membersOnFreePorts(3);
 

@@ -8,6 +8,7 @@ import io.balsa.monitoring.Metric;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -61,6 +62,7 @@ class NodeMonitoringTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldNotBeReadyWhenTheOtherMembersAreMissing() {
         try (LocalCluster cluster = new LocalCluster(

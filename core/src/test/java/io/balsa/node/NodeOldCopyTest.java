@@ -11,6 +11,8 @@ import io.balsa.log.DirectoryInspector;
 import io.balsa.log.HardStateSlot;
 import io.balsa.log.NewestSnapshot;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Folders;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -63,14 +64,14 @@ class NodeOldCopyTest {
             run(cluster, () -> cluster.machine(copiedId).count() == COPIED);
             cluster.stop(copiedId);
             final Path copy = directory.resolve("copy");
-            copy(directoryOf(copiedId), copy);
+            Folders.copy(directoryOf(copiedId), copy);
             cluster.start(copiedId);
             write(cluster, client, ACKNOWLEDGED);
             run(cluster, () -> cluster.machine(copiedId).count() == ACKNOWLEDGED);
             cluster.stop(copiedId);
 
             IoUtil.delete(directoryOf(copiedId).toFile(), false);
-            copy(copy, directoryOf(copiedId));
+            Folders.copy(copy, directoryOf(copiedId));
             cluster.start(copiedId);
             run(cluster, () -> isMarked(copiedId));
 
@@ -89,6 +90,7 @@ class NodeOldCopyTest {
     }
 
     /** The leader that received the acknowledgements of this node is lost. All members that have stored its last index were restarted. */
+    @Thorough
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldNotVoteWithAnOldCopyWhenTheLeaderIsLostAndTheOthersWereRestarted(final boolean isEmptied)
@@ -102,7 +104,7 @@ class NodeOldCopyTest {
             run(cluster, () -> cluster.machine(copiedId).count() == COPIED);
             cluster.stop(copiedId);
             final Path copy = directory.resolve("copy");
-            copy(directoryOf(copiedId), copy);
+            Folders.copy(directoryOf(copiedId), copy);
             cluster.start(copiedId);
             write(cluster, client, ACKNOWLEDGED);
             run(
@@ -113,7 +115,7 @@ class NodeOldCopyTest {
 
             IoUtil.delete(directoryOf(copiedId).toFile(), false);
             if (!isEmptied) {
-                copy(copy, directoryOf(copiedId));
+                Folders.copy(copy, directoryOf(copiedId));
             }
             cluster.start(completeId);
             cluster.start(copiedId);
@@ -220,15 +222,5 @@ class NodeOldCopyTest {
 
     private boolean isMarked(final int nodeId) {
         return CatchUpMark.isSet(directoryOf(nodeId));
-    }
-
-    private static void copy(final Path from, final Path to) throws IOException {
-        final List<Path> files;
-        try (Stream<Path> found = Files.walk(from)) {
-            files = found.toList();
-        }
-        for (final Path file : files) {
-            Files.copy(file, to.resolve(from.relativize(file)));
-        }
     }
 }

@@ -6,6 +6,7 @@ import io.balsa.codec.EntryType;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
 import io.balsa.snapshot.SnapshotWriter;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ class NodeRecoveryTest {
      * ran, the log may contain other entries at these indexes (paper, 5.3). The node must not apply them. The first release did not store a
      * term.
      */
+    @Thorough
     @ParameterizedTest
     @CsvSource({"0, 4, 1, 4", "0, 4, 2, 0", "0, 9, 1, 0", "9, 4, 1, 0", "0, 4, 0, 4", "0, 9, 0, 5", "9, 9, 0, 0"})
     void shouldUseTheCommitIndexOnlyIfTheLogContainsTheEntry(

@@ -61,6 +61,7 @@ class NodeSnapshotTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldGetTheSnapshotFromAFollowerIfConfigured() {
         try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.SHARED, config -> settings(config)
@@ -80,6 +81,7 @@ class NodeSnapshotTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldStoreAndAcknowledgeEntriesWhileItLoadsASnapshot() {
         final CountDownLatch released = new CountDownLatch(1);
@@ -126,6 +128,7 @@ class NodeSnapshotTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldStopWhenAReceivedSnapshotCannotBeLoaded() {
         final AtomicInteger failingId = new AtomicInteger();
@@ -158,6 +161,7 @@ class NodeSnapshotTest {
     }
 
     /** No data was deleted for it yet. */
+    @Thorough
     @Test
     void shouldTryAgainWhenAReceivedSnapshotCannotBeOpened() {
         final AtomicInteger failingId = new AtomicInteger();
@@ -290,6 +294,7 @@ class NodeSnapshotTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldContinueWithSnapshotAndLogWhenAllNodesAreRestarted() {
         try (LocalCluster cluster = cluster(ThreadingMode.SHARED);
@@ -314,6 +319,7 @@ class NodeSnapshotTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldKeepTheConfiguredNumberOfSnapshots() throws IOException {
         try (LocalCluster cluster = cluster(ThreadingMode.SHARED);
@@ -328,6 +334,7 @@ class NodeSnapshotTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldKeepTheLogShortWhenEntriesAreLarge() {
         final int numbers = 30_000;
@@ -348,6 +355,7 @@ class NodeSnapshotTest {
         }
     }
 
+    @Thorough
     @ParameterizedTest
     @EnumSource(
             value = ThreadingMode.class,

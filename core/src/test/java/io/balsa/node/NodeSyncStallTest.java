@@ -8,6 +8,7 @@ import io.balsa.disk.WatchedDisk;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +32,7 @@ class NodeSyncStallTest {
     private final AtomicInteger stalledNode = new AtomicInteger();
     private final CountDownLatch released = new CountDownLatch(1);
 
+    @Thorough
     @Test
     void shouldStepDownWhenASyncTakesTooLong() {
         try (LocalCluster cluster = new LocalCluster(

@@ -7,6 +7,7 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.disk.SimDisk;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
@@ -68,6 +69,7 @@ class PreferredLeaderTest {
         cluster.await(() -> leaderId() == 3);
     }
 
+    @Thorough
     @Test
     void shouldChangeTheLeaderRarelyWhenTheNodesPreferEachOther() {
         restartAll(nodeId -> new int[] {nodeId % SteppedCluster.SIZE + 1});
@@ -110,6 +112,7 @@ class PreferredLeaderTest {
     }
 
     /** Leadership is taken away each time. The pauses grow, so there are few transfers. */
+    @Thorough
     @Test
     void shouldAskRarelyWhenThePreferredNodeCannotStayLeader() {
         awaitPreferred();
@@ -126,6 +129,7 @@ class PreferredLeaderTest {
     }
 
     /** Its disk may hang again and again. A leader notices this only after {@code sync.stall.ms}, even if elections are fast. */
+    @Thorough
     @Test
     void shouldAskRarelyWhenThePreferredNodeLosesTheLeadershipAfterSomeSeconds() {
         try (SteppedCluster fast = new SteppedCluster(config -> config.preferredLeaders(PREFERRED_ID)

@@ -8,6 +8,7 @@ import io.balsa.client.ClientConfig;
 import io.balsa.example.ReplicatedCounter;
 import io.balsa.testing.SmallNode;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ class RaftNodeTest {
     @TempDir
     private Path directory;
 
+    @Thorough
     @Test
     void shouldKeepTheCounterWhenTheNodeIsRestarted() {
         final Member member = LocalCluster.membersOnFreePorts(1)[0];
@@ -26,6 +28,7 @@ class RaftNodeTest {
         assertThat(ReplicatedCounter.add(member, directory, 7)).isEqualTo(12);
     }
 
+    @Thorough
     @ParameterizedTest
     @EnumSource(
             value = ThreadingMode.class,
@@ -36,6 +39,7 @@ class RaftNodeTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldApplyTheSameOnEveryNodeWhenThreeNodesSpin() {
         try (LocalCluster cluster = new LocalCluster(
@@ -87,6 +91,7 @@ class RaftNodeTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldIncludeAcknowledgedCommandsInQueries() {
         try (LocalCluster cluster = new LocalCluster(directory, 3, ThreadingMode.SHARED);
@@ -112,6 +117,7 @@ class RaftNodeTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldNameBothNodesWhenTheDirectoryBelongsToAnother() {
         final NodeConfig owner;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.SessionOpenPayload;
 import io.balsa.log.SyncPolicy;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,7 @@ class SettingChangeTest {
     private static final Path ARCHIVE = Path.of("/archive");
 
     /** A node refuses to start after a change of the setting {@code witness}, see {@link WitnessNodeTest}. */
+    @Thorough
     @ParameterizedTest
     @EnumSource(value = NodeSetting.class, names = "WITNESS", mode = EnumSource.Mode.EXCLUDE)
     void shouldStoreAndAnswerTheSameWhenANumberIsChanged(final NodeSetting setting) {

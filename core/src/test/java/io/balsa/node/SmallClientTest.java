@@ -10,6 +10,7 @@ import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** If a client has no memory for one of its requests or answers, only this request fails. */
+@Thorough
 class SmallClientTest {
     private static final int MOST_BYTES = 4 << 20;
     private static final int LONG_BYTES = MOST_BYTES - 1024;

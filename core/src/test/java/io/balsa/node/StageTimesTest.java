@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.disk.FileDisk;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +42,7 @@ class StageTimesTest {
         }
     }
 
+    @Thorough
     @ParameterizedTest
     @EnumSource(
             value = ThreadingMode.class,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.CapturedLog;
+import io.balsa.testing.Thorough;
 import io.balsa.typed.Codec;
 import io.balsa.typed.Codecs;
 import io.balsa.typed.TypedStateMachine;
@@ -111,6 +112,7 @@ class StateComparisonTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldReportNothingWhenNodesRestartAndLoadSnapshots() {
         try (cluster) {

@@ -99,6 +99,7 @@ class TimersTest {
     }
 
     /** The node knows the clock, but reports the protocol of a release that does not. */
+    @Thorough
     @Test
     void shouldGoOnWhenANodeReturnsWithAnOldPeerProtocol() {
         final List<Member> members = List.of(LocalCluster.membersOnFreePorts(3));
@@ -213,6 +214,7 @@ class TimersTest {
     }
 
     /** The clock of the machine advances by 10 ms whenever it is read. */
+    @Thorough
     @Test
     void shouldSetTheClockOnlyAsOftenAsTheStateMachineNeeds() {
         final Codecs<byte[], byte[], Long> codecs = new Codecs<>(Codec.BYTES, Codec.BYTES, Codec.LONG);

@@ -10,6 +10,7 @@ import io.balsa.client.ResponseStatus;
 import io.balsa.consensus.Raft;
 import io.balsa.disk.SimDisk;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * After a restart, a leader cannot commit an entry of its term because the disk of the other node is full. So it cannot confirm queries. They
  * must not wait forever, because later requests wait behind them.
  */
+@Thorough
 class UnconfirmedReadsTest {
     private static final Duration EVER = Duration.ofHours(1);
     private static final int TICK_MS = 10;

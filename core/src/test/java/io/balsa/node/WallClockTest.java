@@ -3,6 +3,7 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.simulation.QuietNodes;
+import io.balsa.testing.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes restart with another time of day than before. If the state machine has no timers, they only use it to number their connections. */
 @ExtendWith(QuietNodes.class)
+@Thorough
 class WallClockTest {
     private static final int NUMBERS = 10;
     private static final int MAX_OUTSTANDING = 4;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.balsa.testing.ScriptProgram;
+import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -75,6 +76,7 @@ class FaultPlanTest {
                         + String.join(", ", ShowCases.words()) + " --");
     }
 
+    @Thorough
     @Test
     void shouldFindNoViolationWithFiveTimesTheFaults() throws Exception {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();

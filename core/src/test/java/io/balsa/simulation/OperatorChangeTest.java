@@ -12,6 +12,7 @@ import io.balsa.disk.SimDisk.Survival;
 import io.balsa.node.ChangeException;
 import io.balsa.node.RaftNode;
 import io.balsa.node.SteppedNode;
+import io.balsa.testing.Thorough;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -305,6 +306,7 @@ class OperatorChangeTest {
     }
 
     /** To become leader again, it needs the vote of the emptied node, which does not vote before it has caught up. */
+    @Thorough
     @Test
     void shouldHaveALeaderWhenTheOnlyVoterLosesPowerWhileAnEmptiedFormerMemberBecomesAVoter() {
         for (long afterNs = 1_000_000; afterNs < 60_000_000; afterNs += 3_000_000) {

@@ -2,6 +2,7 @@ package io.balsa.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ class RunFilesTest {
                 .anyMatch(text -> text.matches("write register \\d to \\d+: 1"));
     }
 
+    @Thorough
     @Test
     void shouldWriteEveryFileWhenOldMessagesArriveAgain() throws IOException {
         final RunSpec spec = RunSpec.of(1, FaultPlan.of("echo"), 3);

@@ -3,6 +3,7 @@ package io.balsa.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Thorough;
 import io.balsa.testing.Thoroughness;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A seed gives the same run in another process. So a run does not depend on the memory addresses of objects, or on the machine. */
 @ExtendWith(QuietNodes.class)
+@Thorough
 class SameRunTest {
     private static final List<String> PLANS = List.of("storm", "ambush", "loss", "overload");
 

@@ -21,6 +21,7 @@ class SimulationTest {
         return FaultPlan.all().stream().map(FaultPlan::name).toList();
     }
 
+    @Thorough
     @ParameterizedTest
     @MethodSource("plans")
     void shouldFindNoViolationAndRepeatTheRunWithFixedSeeds(final String name) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.node.SteppedNode;
+import io.balsa.testing.Thorough;
 import io.balsa.testing.Thoroughness;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -28,6 +29,7 @@ class SnapshotInstallCrashTest {
     /** Distance between the disk operations at which the power is cut. */
     private static final int OPERATIONS_BETWEEN = Thoroughness.cases(3, 1);
 
+    @Thorough
     @ParameterizedTest
     @EnumSource(Survival.class)
     void shouldCatchUpWhenThePowerIsCutDuringTheInstallationOfASnapshot(final Survival survival) {
@@ -35,6 +37,7 @@ class SnapshotInstallCrashTest {
     }
 
     /** Its log has never had an entry. */
+    @Thorough
     @ParameterizedTest
     @EnumSource(Survival.class)
     void shouldCatchUpWhenThePowerIsCutWhileAnEmptyNodeInstallsItsFirstSnapshot(final Survival survival) {

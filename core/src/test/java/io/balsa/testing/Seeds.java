@@ -37,7 +37,8 @@ public final class Seeds {
         } catch (final AssertionError | RuntimeException failure) {
             throw new AssertionError(
                     "failed: seed=" + seed + "; replay with: mvn -pl core test -Dtest=" + test.getSimpleName()
-                            + " -Dbalsa.seed=" + seed + System.lineSeparator() + failure.getMessage(),
+                            + " -Dbalsa.thorough=true -Dbalsa.seed=" + seed + System.lineSeparator()
+                            + failure.getMessage(),
                     failure);
         }
     }

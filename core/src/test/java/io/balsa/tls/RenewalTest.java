@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.kv.tools.TestAuthority;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces the files of node 1 in cluster 7 while it runs. */
+@Thorough
 class RenewalTest {
     private static final String NAME = "san=uri:" + NodeCertificate.name(7, 1);
 

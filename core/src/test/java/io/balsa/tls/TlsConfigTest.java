@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.kv.tools.TestAuthority;
+import io.balsa.testing.Thorough;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +65,7 @@ class TlsConfigTest {
     }
 
     /** Each key is a change to the files, as editors and other programs save them. */
+    @Thorough
     @Test
     void shouldReadPemFilesAsEditorsSaveThem() throws Exception {
         final TlsConfig issued = new TestAuthority(folder).node(TlsMode.REQUIRED, 7, 1);

@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
 final class ApiServerTest {
     private static final int ROUNDS = 100;
     private static final int READ_TIMEOUT_MS = 60_000;

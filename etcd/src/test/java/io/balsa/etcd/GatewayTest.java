@@ -37,6 +37,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +69,7 @@ final class GatewayTest {
         }
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldReturnMoreThanFitsIntoAResponseOfTheStore() {
         final ByteString value = ByteString.copyFrom(new byte[1_000_000]);
@@ -91,6 +93,7 @@ final class GatewayTest {
         }
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldReturnTheStateBetweenTwoWritesWhenItIsLargerThanAResponse() {
         final ByteString value = ByteString.copyFrom(new byte[1_000_000]);
@@ -175,6 +178,7 @@ final class GatewayTest {
     }
 
     /** Without an order, etcd takes one key more than the limit, and sorts only these. */
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldSortByValueWhenOnlyTheKeysAreWanted() {
         try (GatewayNode node = GatewayNode.start(folder);
@@ -199,6 +203,7 @@ final class GatewayTest {
         }
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldShowTheRecordBeforeATransactionThatPutsAndDeletesAKey() {
         final ByteString key = ByteString.copyFromUtf8("key");
@@ -232,6 +237,7 @@ final class GatewayTest {
         }
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldNameTheRevisionOfTheCompactionWhenAWatchStartsBeforeIt() {
         try (GatewayNode node = GatewayNode.start(folder);
@@ -256,6 +262,7 @@ final class GatewayTest {
         return answers.next();
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldRejectARequestThatIsTooLarge() {
         try (GatewayNode node = GatewayNode.start(folder);
@@ -287,6 +294,7 @@ final class GatewayTest {
         }
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldRejectPutsOnAllNodesUntilAnAlarmIsDisarmed() throws Exception {
         final String path = "maintenance/alarm";

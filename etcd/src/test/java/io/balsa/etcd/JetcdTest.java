@@ -28,6 +28,7 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the gateway of three nodes through jetcd, a client of etcd. */
@@ -99,6 +100,7 @@ final class JetcdTest {
         }
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldDeleteTheKeysOfALeaseThatEnds() throws Exception {
         final long leaseId = client.getLeaseClient().grant(TTL_S).get().getID();
@@ -130,6 +132,7 @@ final class JetcdTest {
         assertThat(second.get().getKey()).isNotEqualTo(first.getKey());
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldNotGiveALockWhenTheLeaseHasEndedMeanwhile() throws Exception {
         final long firstLease = client.getLeaseClient().grant(60).get().getID();
@@ -144,6 +147,7 @@ final class JetcdTest {
         assertThatThrownBy(second::get).hasMessageContaining("requested lease not found");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldElectTheNextCandidateWhenTheLeaderResigns() throws Exception {
         final BlockingQueue<ByteSequence> leaders = new LinkedBlockingQueue<>();

@@ -16,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses users and roles through jetcd. */
@@ -73,6 +74,7 @@ final class RightsTest {
     }
 
     /** Balsa's own clients create no such users. */
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldTreatEmptyPasswordsLikeEtcd() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);

@@ -25,6 +25,7 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ServerTlsTest {
@@ -67,6 +68,7 @@ final class ServerTlsTest {
         }
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldUseRenewedFilesForNewConnections() throws Exception {
         final Properties first = server("first");

@@ -17,8 +17,10 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
 final class SlowWatchTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("key");
     private static final int CHANGES = 300;

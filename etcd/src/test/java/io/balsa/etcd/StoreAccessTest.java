@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the store through a node that has not applied the newest commands yet. */
@@ -55,6 +56,7 @@ final class StoreAccessTest {
         }
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldSayWhatToDoWhenOnlyAUserCanStartTheHistory() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);
@@ -76,6 +78,7 @@ final class StoreAccessTest {
         }
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldReadARangeAgainWhenItsRevisionIsForgottenBetweenTwoParts() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);

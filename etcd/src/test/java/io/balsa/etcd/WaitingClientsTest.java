@@ -21,9 +21,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that wait for a lock, for events, or for their next call. */
+@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
 final class WaitingClientsTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("key");
     private static final int WINDOW = 1000;

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The test kit names the place where a clock, a hash table or a random number makes the replicas differ. */
 class DeterminismTest {
@@ -89,6 +90,7 @@ class DeterminismTest {
         assertThat(report).contains("since the previous command: a timer");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldAcceptTheSameTimersInAnotherOrder() {
         Simulated.cluster(() -> new Alarms() {

@@ -8,9 +8,11 @@ import java.util.EnumSet;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The test kit runs services that know their clients and send events to them. */
 class SessionsTest {
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldEndSessionsInEachWay() {
         final Set<SessionEnd> seen = EnumSet.noneOf(SessionEnd.class);
@@ -44,6 +46,7 @@ class SessionsTest {
         assertThat(report).contains("\nfaults: none needed\n", "replay(1)");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldReportAnExceptionAtTheEndOfASession() {
         final String report = reportAbout(Simulated.cluster(() -> new Listening() {

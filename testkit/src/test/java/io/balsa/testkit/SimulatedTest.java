@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The test kit accepts a correct state machine, and finds the usual mistakes. */
 class SimulatedTest {
@@ -40,6 +41,7 @@ class SimulatedTest {
                 .check();
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldAcceptATimerThatNeverStops() {
         Simulated.cluster(Ticking::new).commands(SimulatedTest::name).runs(10).check();
@@ -174,6 +176,7 @@ class SimulatedTest {
         assertThat(report).containsPattern("node \\d: 2, .*\n  model: 1\n");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldRepeatTheRunOfAReport() throws Exception {
         final Simulated<String, String, Long> cluster = Simulated.cluster(() -> new Counters() {

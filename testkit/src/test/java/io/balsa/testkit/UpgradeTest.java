@@ -75,6 +75,7 @@ class UpgradeTest {
         assertThat(report).contains("before its commandVersion is active\nfaults: none needed\n", "replay(1)");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldReportASnapshotThatThePreviousBuildCannotLoad() {
         final String report = reportAbout(Simulated.cluster(() -> new Counters() {

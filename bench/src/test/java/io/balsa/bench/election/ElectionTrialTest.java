@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Elections in simulated time. Each failure names the seed, which replays the trial. */
 class ElectionTrialTest {
@@ -57,6 +58,7 @@ class ElectionTrialTest {
         }
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldElectNoLeaderWhenNothingIsRandom() {
         final ElectionSetup exact = new ElectionSetup(false, false, new Span(1, 1), new Span(0.2, 0.2));

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class JmhSuiteTest {
     @TempDir
     private Path directory;
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldKeepTheFiguresOfTheOthersWhenBenchmarksFail() throws IOException, ProfileException {
         final JmhSuite suite = suite("size=2");

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import one.profiler.AsyncProfilerLoader;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs short real forks under the profiler. */
@@ -45,6 +46,7 @@ class BenchmarkProfilerTest {
         assertThat(directory).isEmptyDirectory();
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldSayWhyInOneLineWhenTheBenchmarkThrows() {
         assertThatThrownBy(() -> profile("ThrowingBenchmark.fail"))
@@ -53,6 +55,7 @@ class BenchmarkProfilerTest {
                         + " event=cpu, cause=java.lang.IllegalStateException: broken on purpose");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldSayWhyInOneLineWhenThereIsNoSuchBenchmark() {
         assertThatThrownBy(() -> profile("QuorumBenchmark.none"))
@@ -62,6 +65,7 @@ class BenchmarkProfilerTest {
                 .hasMessageNotContaining("\n");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldNameFilesAfterBenchmarkAndParameters() {
         final ForkPlan plan = BenchmarkProfiler.plan("Log.append{shape=3x256 B, sync=no/yes}", 1.2);

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class HtmlReportTest {
@@ -82,6 +83,7 @@ class HtmlReportTest {
     }
 
     /** An iteration has only a few batches that take milliseconds. So JMH's own objects are many bytes per batch. */
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldNotCountAllocationsOfTheHarness(@TempDir final Path others) throws Exception {
         final RunDirectory slow = SampleRun.write(others);
@@ -148,6 +150,7 @@ class HtmlReportTest {
         assertThat(page).contains("Events while loads were measured");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldNotSayThatEventsWereNotMeasuredWhenThereWereNone(@TempDir final Path others)
             throws IOException, ProfileException {
@@ -163,6 +166,7 @@ class HtmlReportTest {
                 .doesNotContain("Events while loads were measured", "Not measured");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldShowTheRatesAndNameNoKneeWhenTheSearchDidNotEnd(@TempDir final Path others)
             throws IOException, ProfileException {
@@ -251,6 +255,7 @@ class HtmlReportTest {
         assertThat(page).contains("title=\"followers: ");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldReportMissingStageTimesWhenNoneWereRecorded(@TempDir final Path others)
             throws IOException, ProfileException {
@@ -350,6 +355,7 @@ class HtmlReportTest {
         assertThat(page).contains("benchmarks &lt;not&gt; run: cause=&quot;lock&quot; &amp; key");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldLinkFlameGraphsWhenSomeWereDrawn(@TempDir final Path other) throws IOException, ProfileException {
         final RunDirectory drawn = SampleRun.write(other);

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 class SnapshotRoundsTest {
@@ -28,6 +29,7 @@ class SnapshotRoundsTest {
     @TempDir
     private Path place;
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldHoldAsMuchAsWasAskedForWhenTheStoreIsFilled() throws IOException, ProfileException {
         final RunDirectory files = RunDirectory.create(place, Instant.EPOCH, "test", "abc");

@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
+@EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
 class ForkSessionTest {
     private static final Path CLASSES = Path.of(System.getProperty("java.class.path"));
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The forks of several arms run at the same time, but only one of them runs an iteration. */
@@ -33,6 +34,7 @@ class ForkRunnerTest {
         return new ForkRunner(CLASSES, directory).run(new Contest(plan, List.of(arms)), 4, 10);
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldUseTheFlagsThatABenchmarkRequests() throws Exception {
         final ForkPlan plan = ForkPlan.parse("TurnsBenchmark.own", WARMUP, MEASURED, 20);
@@ -56,6 +58,7 @@ class ForkRunnerTest {
                 .anyMatch(iteration -> iteration.allocatedBytes() < 1536 && iteration.collections() > 0);
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldPassAParameterWhenItContainsAComma() throws Exception {
         final ForkPlan plan =
@@ -68,6 +71,7 @@ class ForkRunnerTest {
         assertThat(Files.readAllLines(directory.resolve("notes.txt"))).contains("A [a,b=c]");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldEndAForkWhenItsBenchmarkLeavesAThreadRunning() throws Exception {
         final List<ForkRecord> records = run(arm("A", "-Dturns.strays=true"));
@@ -76,6 +80,7 @@ class ForkRunnerTest {
         assertThat(records.get(0).iterations()).hasSize(MEASURED);
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldTakeTurnsWhenArmsRunTogether() throws Exception {
         final List<ForkRecord> records = run(arm("A"), arm("B"), arm("C"));
@@ -104,6 +109,7 @@ class ForkRunnerTest {
         }
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldGiveTheCompilerTheHintsOfJmh() throws Exception {
         run(arm("A", "-XX:+PrintFlagsFinal"));
@@ -111,6 +117,7 @@ class ForkRunnerTest {
         assertThat(Files.readString(directory.resolve("fork-0.log"))).containsPattern("CompileCommandFile += \\S+");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldMeasureTheOthersWhenOneFails() throws Exception {
         final List<ForkRecord> records = run(arm("A"), arm("B", "-Dturns.fails=true"));
@@ -120,6 +127,7 @@ class ForkRunnerTest {
         assertThat(records.get(1).failure()).contains("as it was told to");
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldMeasureTheOthersWhenOneDoesNotStart() throws Exception {
         final List<ForkRecord> records = run(arm("A"), arm("B", "-XX:+NoSuchFlag"));

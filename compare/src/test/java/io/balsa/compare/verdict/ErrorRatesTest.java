@@ -12,6 +12,7 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -57,6 +58,7 @@ class ErrorRatesTest {
     }
 
     /** The noise is correlated over time. No margin is used, because it would hide the errors of the interval. */
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldBeWrongInOneOfTwentyIntervalsWhenNoiseIsCorrelated() {
         final Habits habits = new Habits(0.03, 0.5, 0.3, 0.08, 0.1, 0.4);
@@ -100,6 +102,7 @@ class ErrorRatesTest {
     }
 
     /** No margin is used, because it would hide nearly all errors. */
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldNotBeWrongMoreOftenWhenABenchmarkStopsEarly() {
         final Habits habits = new Habits(0.02, 0.5, 0, 0, 0.1, 0.1);

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,6 +51,7 @@ class QuestionTest {
      * Tests five looks, each after the same number of additional pairs. If each look used 95%, far more than 2.5% of the comparisons would
      * be wrong.
      */
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldNotBeWrongMoreOftenWhenAComparisonIsContinuedOften() {
         final Random random = new Random(151);

@@ -15,6 +15,7 @@ class ExplorerTest {
         assertThat(ScriptProgram.help("explore")).contains("one of " + String.join(", ", Plan.names()) + ";");
     }
 
+    @Thorough
     @ParameterizedTest
     @CsvSource({
         "election, 3, 7, 5000",

@@ -21,6 +21,7 @@ class MutationTest {
     @TempDir
     private Path work;
 
+    @Thorough
     @ParameterizedTest
     @CsvSource({
         "nodes/one-half-of-joint-quorum, joint, 4, election safety",

@@ -73,6 +73,7 @@ class ArchiveCommandTest {
         assertThat(folder).isDirectoryNotContaining("glob:**.restoring*");
     }
 
+    @Thorough
     @Test
     void shouldSayHowToLeaveOutWritesThatMayBeLaterThanTheMoment() {
         writeTwoValues();
@@ -108,6 +109,7 @@ class ArchiveCommandTest {
         assertThat(folder).isDirectoryNotContaining("glob:**new-*");
     }
 
+    @Thorough
     @Test
     void shouldNameDamageAndRestoreOnlyEarlierStates() throws IOException {
         writeTwoValues();

@@ -94,6 +94,7 @@ class BackupProgramTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldBeRejectedByTheOldNodesWhenARestoredNodeConnects() {
         try (InProcessNodes old = new InProcessNodes(folder.resolve("old"), OLD_CLUSTER, 3)) {
@@ -139,6 +140,7 @@ class BackupProgramTest {
         assertThat(ClusterProcesses.find(target())).isPresent();
     }
 
+    @Thorough
     @Test
     void shouldCreateNothingWhenTheBackupOrTheFolderIsInvalid() throws IOException {
         try (InProcessNodes old = new InProcessNodes(folder.resolve("old"), OLD_CLUSTER, 1)) {
@@ -197,6 +199,7 @@ class BackupProgramTest {
     }
 
     /** A snapshot contains all keys, and what is needed to log in. */
+    @Thorough
     @Test
     void shouldGiveSnapshotsOnlyToAdministratorsWhenUsersAreEnabled() throws IOException {
         try (InProcessNodes nodes = new InProcessNodes(folder.resolve("old"), OLD_CLUSTER, 1);
@@ -221,6 +224,7 @@ class BackupProgramTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldFailImmediatelyWhenTheLeaderCannotWriteItsSnapshot() throws IOException {
         try (InProcessNodes nodes = new InProcessNodes(folder.resolve("old"), OLD_CLUSTER, 1)) {
@@ -240,6 +244,7 @@ class BackupProgramTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldPrintAnObjectWhenJsonIsRequested() throws IOException {
         final ObjectMapper json = new ObjectMapper();
@@ -260,6 +265,7 @@ class BackupProgramTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldLeaveNoStartableClusterWhenARestoreCrashes() {
         try (InProcessNodes old = new InProcessNodes(folder.resolve("old"), OLD_CLUSTER, 1)) {

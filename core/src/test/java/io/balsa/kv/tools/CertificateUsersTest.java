@@ -86,6 +86,7 @@ class CertificateUsersTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldGiveACertificateTheRightsOfItsUser() {
         final RaftNode node = start(config(TlsMode.REQUIRED));
@@ -114,6 +115,7 @@ class CertificateUsersTest {
         assertThat(closing(KvClient.open(inProcess)).get(KEY)).isNotNull();
     }
 
+    @Thorough
     @Test
     void shouldKeepOtherClientsOutOfASessionEvenAfterASnapshot() {
         final NodeConfig.Builder config = config(TlsMode.OPTIONAL);
@@ -146,6 +148,7 @@ class CertificateUsersTest {
         assertThat(ann.command(sessionId, sequence)).isEqualTo(ResponseStatus.OK);
     }
 
+    @Thorough
     @Test
     void shouldKeepAUserOutOfTheSessionOfANode() {
         final RaftNode node = start(config(TlsMode.REQUIRED));
@@ -155,6 +158,7 @@ class CertificateUsersTest {
         assertThat(connect(node.tls()).command(sessionId, 1)).isEqualTo(ResponseStatus.OK);
     }
 
+    @Thorough
     @Test
     void shouldNotAdmitAClientToASessionBeforeItIsOpened() {
         final RaftNode node = start(config(TlsMode.REQUIRED));
@@ -201,6 +205,7 @@ class CertificateUsersTest {
                 .isEqualTo(ResponseStatus.NOT_LEADER);
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
     void shouldIgnoreTheUserWhileOldNodesMayApplyTheLog(final int commandVersion) {
@@ -234,6 +239,7 @@ class CertificateUsersTest {
                 .contains("LOGIN bob");
     }
 
+    @Thorough
     @Test
     void shouldShowWhoChangedAKeyWhenSessionAndLoginAreOnlyInASnapshot() {
         start(config(TlsMode.REQUIRED)

@@ -11,6 +11,7 @@ import io.balsa.codec.sbe.client.ClusterOperation;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.node.Member;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -90,6 +91,7 @@ class JoinCommandTest {
                 .isEqualTo(isWitness);
     }
 
+    @Thorough
     @Test
     void shouldNotCountALearnerAsAFullNodeBesideAWitness(@TempDir final Path folder) {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 2)) {
@@ -101,6 +103,7 @@ class JoinCommandTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldFindRoomForAWitnessWithoutWritingToTheLog(@TempDir final Path folder) {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 2)) {

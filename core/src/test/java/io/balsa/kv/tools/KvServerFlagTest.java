@@ -8,6 +8,7 @@ import io.balsa.kv.ClusterCommand;
 import io.balsa.kv.KvServer;
 import io.balsa.kv.LogCommand;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -54,6 +55,7 @@ class KvServerFlagTest {
     }
 
     /** Containers, cron and systemd start programs with this locale. */
+    @Thorough
     @Test
     void shouldNameTheLocaleInOneLineWhenItCannotEncodeAPath() throws Exception {
         assumeThat(System.getProperty("sun.jnu.encoding")).isEqualTo("UTF-8");
@@ -72,6 +74,7 @@ class KvServerFlagTest {
     }
 
     /** A start reads two segments into memory. With less memory, the node would fail to start once its log has two segments. */
+    @Thorough
     @Test
     void shouldRejectTheFirstStartWhenMemoryIsTooSmallForLaterOnes() throws Exception {
         final List<String> command = ChildJvm.command(

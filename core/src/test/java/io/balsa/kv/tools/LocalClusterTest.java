@@ -11,6 +11,7 @@ import io.balsa.kv.KvServer;
 import io.balsa.kv.KvWrite;
 import io.balsa.node.NodeSetting;
 import io.balsa.testing.ChildJvm;
+import io.balsa.testing.Folders;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Spin;
 import io.balsa.testing.Thorough;
@@ -27,7 +28,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +53,7 @@ class LocalClusterTest {
         TlsConfig.KEYS.forEach(key -> System.clearProperty(TlsConfig.SYSTEM_PREFIX + key));
     }
 
+    @Thorough
     @Test
     void shouldKeepAcknowledgedWritesWhenNodesAreKilledAndRestarted() {
         assertThat(cluster("start 3 --base-port " + firstPort))
@@ -170,6 +171,7 @@ class LocalClusterTest {
         assertThatThrownBy(() -> KvClient.connect(plain).close()).isInstanceOf(ConnectionRefusedException.class);
     }
 
+    @Thorough
     @Test
     void shouldKeepItsDataWhenAllFirstNodesAreReplaced() {
         startOne("");
@@ -259,6 +261,7 @@ class LocalClusterTest {
     }
 
     /** The copy has the same cluster id, ports and process ids, so a command could change or stop the other cluster. */
+    @Thorough
     @Test
     void shouldLeaveTheRunningClusterAloneWhenItsFolderWasCopied() throws IOException {
         final Path original = folder.resolve("original");
@@ -266,7 +269,7 @@ class LocalClusterTest {
         try (ClusterProcesses cluster = ClusterProcesses.create(original, 1, firstPort, profile())) {
             cluster.start();
             cluster.awaitLeader(PATIENCE);
-            copy(original, copy);
+            Folders.copy(original, copy);
 
             for (final String line : List.of("put city Faro", "status", "start", "restart 1", "kill 1", "stop")) {
                 assertThat(cluster(line + " --dir " + copy)).as(line).isEqualTo(1);
@@ -279,6 +282,7 @@ class LocalClusterTest {
         }
     }
 
+    @Thorough
     @ParameterizedTest
     @ValueSource(strings = {"segmnt.bytes=1m", "segment.bytes=all"})
     void shouldNotStopANodeThatCouldNotStartAgain(final String setting) throws IOException {
@@ -315,14 +319,6 @@ class LocalClusterTest {
         }
     }
 
-    private static void copy(final Path from, final Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (final Path file : files.toList()) {
-                Files.copy(file, to.resolve(from.relativize(file)));
-            }
-        }
-    }
-
     @Thorough
     @Test
     void shouldFinishAnInterruptedAddWhenRunAgain() {
@@ -334,6 +330,7 @@ class LocalClusterTest {
         assertThat(printed("add")).contains("node 2 votes: voters=(1 2)").doesNotContain("node 3");
     }
 
+    @Thorough
     @Test
     void shouldRestartNoNodeWhenTheUserMayNotAddOne() {
         startOne("");
@@ -365,6 +362,7 @@ class LocalClusterTest {
                 .allMatch(NodeProcess::isRunning);
     }
 
+    @Thorough
     @Test
     void shouldSayHowToStopTheNodesWhenTheStartIsInterrupted() throws Exception {
         final NodeProfile profile = profile();
@@ -413,6 +411,7 @@ class LocalClusterTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldServeWithTheOtherNodesWhenOneCannotStart() throws IOException {
         final Path damaged =
@@ -449,6 +448,7 @@ class LocalClusterTest {
                 .hasMessageContaining("Invalid maximum heap size: -Xmx1x");
     }
 
+    @Thorough
     @Test
     void shouldStopWhenTheParentProcessHasEnded() throws IOException {
         final Process parent = new ProcessBuilder("sleep", "600").start();

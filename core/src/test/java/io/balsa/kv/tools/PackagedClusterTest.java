@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.kv.ClusterCommand;
 import io.balsa.testing.ChildJvm;
 import io.balsa.testing.Ports;
+import io.balsa.testing.Thorough;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileSystem;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Tests {@code scripts/cluster} as users run it: from one jar that contains everything. */
+@Thorough
 class PackagedClusterTest {
     @TempDir
     Path directory;

@@ -10,6 +10,7 @@ import io.balsa.kv.KvClient;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -57,6 +58,7 @@ class RecoverCommandTest {
         old = folder.resolve("old");
     }
 
+    @Thorough
     @Test
     void shouldContainAllWritesWhenOnlySomeNodesAreLeft() throws IOException {
         try (InProcessNodes nodes = new InProcessNodes(old, OLD_CLUSTER, 3);
@@ -78,6 +80,7 @@ class RecoverCommandTest {
         assertThat(valueIn("all")).isEqualTo(SECOND);
     }
 
+    @Thorough
     @Test
     void shouldContainAnEarlierStateWhenAnIndexOrATimeIsGiven() {
         final long firstIndex;
@@ -154,6 +157,7 @@ class RecoverCommandTest {
         assertThat(folder).isDirectoryNotContaining("glob:**link.*");
     }
 
+    @Thorough
     @Test
     void shouldRejectDirectoriesThatDoNotBelongTogether() {
         final Path other = folder.resolve("other");

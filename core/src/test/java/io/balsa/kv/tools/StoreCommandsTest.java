@@ -12,6 +12,7 @@ import io.balsa.kv.store.HistoryLimits;
 import io.balsa.testing.Background;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -36,6 +37,7 @@ class StoreCommandsTest {
 
     private String addresses = "";
 
+    @Thorough
     @Test
     void shouldShowHistoryWatchesLocksAndUsers() {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
@@ -112,6 +114,7 @@ class StoreCommandsTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldSelectSortAndCountKeys() {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
@@ -145,6 +148,7 @@ class StoreCommandsTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldPrintTheProgressOfAWatchWhenOnlyOtherKeysChange() {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
@@ -171,6 +175,7 @@ class StoreCommandsTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldExecuteNestedTransactionsWithConditionsOnRevisions() {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
@@ -215,6 +220,7 @@ class StoreCommandsTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldTellTheTruthWhenAChangeOfTheClusterHasNoEffect() {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
@@ -241,6 +247,7 @@ class StoreCommandsTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldShowALearnerWithoutAnAddressUntilItIsRemoved() {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
@@ -256,6 +263,7 @@ class StoreCommandsTest {
     }
 
     /** Otherwise, one record looks like two, and a script misreads them. */
+    @Thorough
     @Test
     void shouldPrintOneLinePerRecordWhenItContainsLineEnds() {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
@@ -293,6 +301,7 @@ class StoreCommandsTest {
     }
 
     /** Exit code 1 would say that the key was not as expected, or that it does not exist. */
+    @Thorough
     @Test
     void shouldExitWithItsOwnCodeWhenOnlyTheOutputIsLost() {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
@@ -308,6 +317,7 @@ class StoreCommandsTest {
     }
 
     /** No node runs, so each command must be rejected before it connects. */
+    @Thorough
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             watch,--count,0                              | out of range: --count=0; use 1 or more
@@ -346,6 +356,7 @@ class StoreCommandsTest {
                 .hasLineCount(1);
     }
 
+    @Thorough
     @Test
     void shouldChangeUsersWithoutLockingAnyoneOut() {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {
@@ -371,6 +382,7 @@ class StoreCommandsTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldStopTheProgramWhenItsLockIsLost() {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {

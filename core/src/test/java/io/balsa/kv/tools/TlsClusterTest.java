@@ -102,6 +102,7 @@ class TlsClusterTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldTryTheOtherMembersWhenOnlyTheFirstOneRequiresTls() {
         restart(1, authority.node(TlsMode.REQUIRED, CLUSTER_ID, 1));
@@ -131,6 +132,7 @@ class TlsClusterTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldRejectAMemberWithTheCertificateOfAnotherNode() {
         restart(1, authority.node(TlsMode.REQUIRED, CLUSTER_ID, 1));
@@ -172,6 +174,7 @@ class TlsClusterTest {
         assertThat(log.linesWith("does not belong to a Balsa node")).isEmpty();
     }
 
+    @Thorough
     @Test
     void shouldCloseConnectionsWhoseHandshakeDoesNotEnd() throws IOException {
         restart(1, authority.node(TlsMode.REQUIRED, CLUSTER_ID, 1));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.node.NodeSetting;
 import io.balsa.testing.Spin;
+import io.balsa.testing.Thorough;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -37,6 +38,7 @@ class ZonesCommandTest {
         }
     }
 
+    @Thorough
     @Test
     void shouldRejectTheRuleWhenTheNodesHaveNoZones() {
         try (InProcessNodes nodes = new InProcessNodes(folder, 11, 1)) {

@@ -9,6 +9,7 @@ import io.balsa.network.PeerAddress;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.testing.CapturedLog;
 import io.balsa.testing.Ports;
+import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ class IntroductionTest {
     }
 
     /** A cluster changes to TLS node by node. Each plain connection follows a failed attempt with TLS. */
+    @Thorough
     @Test
     void shouldConnectWhenOnlyThisNodeOffersTls(@TempDir final Path folder) {
         final TlsConfig tls = new TestAuthority(folder).node(TlsMode.OPTIONAL, TcpNode.CLUSTER_ID, 3);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.kv.tools.TestAuthority;
 import io.balsa.network.NetworkCounter;
+import io.balsa.testing.Thorough;
 import io.balsa.tls.TlsConfig;
 import io.balsa.tls.TlsMode;
 import java.nio.ByteBuffer;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A port scanner or a health check opens connections to the peer port and sends nothing, or only a few bytes. */
+@Thorough
 class SilentConnectionsTest {
     private static final int PLACES = 4;
     /** So long that only the test lets it pass. */

@@ -29,6 +29,7 @@ final class TrialTest {
     @TempDir
     private Path folder;
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldMeasureEveryLoadAndLeaveNoNodeBehind() throws Exception {
         // Other tests of this JVM may share a browser.
