@@ -32,8 +32,8 @@ import picocli.CommandLine.Option;
         description = {
             "Compares this build with itself, to check whether comparisons on this machine can be trusted. The results"
                     + " are saved in results/aa.",
-            "With --record, a third build that is 10%% slower runs too, with 140 forks of each build. A replay then"
-                    + " shows how often comparisons of ten minutes would have been right.",
+            "With --record, a third build that is 10%% slower runs too, with 140 forks of each build. A"
+                    + " replay then shows how often ten-minute comparisons would have given the right verdict.",
             "Exit codes: 0 done; 1 identical code REGRESSED; 3 the comparison is invalid; 64 wrong use."
         },
         mixinStandardHelpOptions = true,

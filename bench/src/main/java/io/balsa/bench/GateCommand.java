@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
             "Checks this work tree in three steps, in about 15 minutes. 1: the messages, copies and syncs of a request"
                     + " must match results/counters.txt (scripts/counters). 2: the commit path must not allocate (bench"
                     + " alloc). 3: no benchmark may be slower than on the target branch (bench ab).",
-            "Exit codes, the most serious of the three steps: 0 pass; 1 something regressed; 2 inconclusive; 3"
-                    + " invalid; 64 wrong use."
+            "Exit codes (the worst result of the three steps counts): 0"
+                    + " pass; 1 something regressed; 2 inconclusive; 3" + " invalid; 64 wrong use."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

@@ -67,8 +67,7 @@ final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = "--add",
             paramLabel = "RUN",
-            description =
-                    "First add an earlier run that is not in the history yet, such as a run from another machine.")
+            description = "Add this run to the history first, for example a run from another machine.")
     private @Nullable Path added;
 
     private HistoryCommand() {}

@@ -62,7 +62,7 @@ final class LimitCommand implements Callable<Integer> {
         final Path home = Path.of(System.getProperty("balsa.home", ""));
         final Path data = dataDirectory == null ? home.resolve("results") : dataDirectory;
         Files.createDirectories(data);
-        System.out.printf("%d looks, about %.0f s%n", looks, looks * seconds);
+        System.out.printf("%d measurements, about %.0f s%n", looks, looks * seconds);
         final List<MachineProbe> probes = new ArrayList<>();
         final long startNs = System.nanoTime();
         for (int i = 0; i < looks; i++) {

@@ -69,9 +69,8 @@ final class SnapshotCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "S",
             defaultValue = "25",
-            description =
-                    "Measured duration of each load. It must be longer than the snapshot takes, which is written at"
-                            + " snapshot.write.bytes.per.second. Default: ${DEFAULT-VALUE}.")
+            description = "Measured duration of each load. It must be longer than writing the snapshot takes;"
+                    + " see snapshot.write.bytes.per.second. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     @Option(

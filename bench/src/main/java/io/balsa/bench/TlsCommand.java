@@ -54,7 +54,7 @@ final class TlsCommand implements Callable<Integer> {
             names = "--outstanding",
             paramLabel = "N",
             defaultValue = "256",
-            description = "Commands that wait for their answer at a time. Default: ${DEFAULT-VALUE}.")
+            description = "Number of commands that are outstanding at any time. Default: ${DEFAULT-VALUE}.")
     private int outstanding;
 
     @Option(

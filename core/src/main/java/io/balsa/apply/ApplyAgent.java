@@ -394,7 +394,10 @@ public final class ApplyAgent implements Agent {
         try {
             stateMachine.onBatchEnd(index);
         } catch (final Throwable e) {
-            throw failed("batch could not be ended: appliedIndex=" + index, "remove the cause and start it again", e);
+            throw failed(
+                    "the state machine failed in onBatchEnd: appliedIndex=" + index,
+                    "remove the cause and start it again",
+                    e);
         }
     }
 

@@ -9,9 +9,7 @@ record FailedView(Exception cause) implements StateSnapshot {
     @Override
     public boolean write(final SnapshotSink sink) throws IOException {
         throw new IOException(
-                "the state machine threw an exception instead of a view of its state: cause="
-                        + MachineCalls.textOf(cause),
-                cause);
+                "the state machine threw an exception in beginSnapshot: cause=" + MachineCalls.textOf(cause), cause);
     }
 
     @Override

@@ -51,8 +51,8 @@ final class MachineCalls {
     void checkApplying() {
         if (!isApplying) {
             throw new IllegalStateException(
-                    "timers can only be changed, and events only be sent, while the state machine applies a command or"
-                            + " an expired timer, or learns about a session; otherwise the nodes would differ");
+                    "the state machine may change timers and send events only while it handles a command, an"
+                            + " expired timer, or the start or end of a session; otherwise the nodes would differ");
         }
     }
 
@@ -75,7 +75,7 @@ final class MachineCalls {
                 response.explain(String.valueOf(e.getMessage()));
             } else {
                 response.explain("");
-                onFailed("at a command, which counts as applied: index=" + command.index(), e);
+                onFailed("while applying a command, which counts as applied: index=" + command.index(), e);
             }
         } finally {
             isApplying = false;
@@ -92,7 +92,7 @@ final class MachineCalls {
             if (isFaultOfThisNode(e)) {
                 throw e;
             }
-            onFailed("at a timer, which counts as expired: timerId=" + timerId, e);
+            onFailed("while handling a timer, which counts as expired: timerId=" + timerId, e);
         } finally {
             isApplying = false;
         }
@@ -174,7 +174,7 @@ final class MachineCalls {
             return ResponseStatus.QUERY_FAILED;
         } catch (final Throwable e) {
             throwUnlessHarmless(e);
-            onFailed("at a query; the client got this error", e);
+            onFailed("while answering a query; the client got this error", e);
             response.explain("query failed: appliedIndex=" + appliedIndex + ", cause=" + textOf(e));
             return ResponseStatus.QUERY_FAILED;
         } finally {

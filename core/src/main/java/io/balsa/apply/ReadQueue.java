@@ -22,8 +22,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class ReadQueue {
     /** Reason for the rejection of a local query. */
     public static final String TOO_OLD =
-            "the state of this node may be older than the query allows, because the node does not reach a leader or is"
-                    + " loading a snapshot: ask another node, or allow a higher age";
+            "the state of this node may be older than the query allows: the node either cannot reach the leader, or is"
+                    + " loading a snapshot; ask another node, or accept older state";
 
     private final UnsafeBuffer ring;
     private final int capacity;

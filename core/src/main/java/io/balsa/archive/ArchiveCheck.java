@@ -134,8 +134,9 @@ public final class ArchiveCheck {
                     "nothing can be restored, because there is no snapshot before the entries; if the archive is new,"
                             + " wait until the node has copied one");
         } else if (highestIndex > lastIndex) {
-            problems.add("gap: the states after index " + lastIndex + " cannot be restored, although the archive has"
-                    + " had entries up to " + highestIndex + "; for these times, use the archive of another node");
+            problems.add("gap: the states after index " + lastIndex
+                    + " cannot be restored, although the archive once had entries up to " + highestIndex
+                    + "; for these times, use the archive of another node");
         }
         return new ArchiveReport(folder, owner, spans, problems, highestIndex, bytes);
     }

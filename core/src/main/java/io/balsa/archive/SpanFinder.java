@@ -91,7 +91,7 @@ final class SpanFinder implements EntryConsumer {
             if (snapshot.head().term() == term) {
                 bases.add(new Base(snapshot.path(), index, clockMs == 0 ? markMs : clockMs));
             } else {
-                problems.accept("a snapshot does not fit the entries: file=" + snapshot.path() + ", expected term="
+                problems.accept("a snapshot does not match the entries: file=" + snapshot.path() + ", expected term="
                         + term + ", found=" + snapshot.head().term() + "; move it away");
             }
         }

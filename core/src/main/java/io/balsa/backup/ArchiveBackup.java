@@ -241,8 +241,9 @@ public final class ArchiveBackup {
 
     private static void requireKnownOrder(final TimeMark mark, final long index, final long timeMs) {
         if (timeMs - mark.afterMs() > MOST_DOUBT_MS) {
-            throw new IllegalArgumentException("the archive was behind at this time, so it does not know which entries"
-                    + " are earlier: time=" + Instant.ofEpochMilli(timeMs) + ", first uncertain index=" + index
+            throw new IllegalArgumentException("archiving was delayed at this time, so it is unknown"
+                    + " which entries were written before it: time=" + Instant.ofEpochMilli(timeMs)
+                    + ", first uncertain index=" + index
                     + "; name the folder of another node, or choose an index or a time from "
                     + Instant.ofEpochMilli(mark.beforeMs()) + " on");
         }

@@ -157,7 +157,7 @@ public final class OfflineBackup {
             }
         }
         if (log.firstIndex() > 1) {
-            throw new IllegalArgumentException("this state is no longer there: the log begins with index "
+            throw new IllegalArgumentException("this state is no longer available: the log begins with index "
                     + log.firstIndex() + "; use a later index or time, the archive, or an older backup");
         }
         return new LogReplay(stateMachines.get());

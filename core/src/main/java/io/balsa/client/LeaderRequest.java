@@ -152,7 +152,8 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
             return new ClientException(reason);
         }
         return new IndeterminateOutcomeException("a request to the leader may or may not have been done: request="
-                + name + "; check the members. The leader rejected only its repetition: " + reason);
+                + name + "; check the members. An earlier attempt may have"
+                + " succeeded, but the leader rejected the retry: " + reason);
     }
 
     private ClientException failure() {
@@ -160,9 +161,9 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
                 + TimeUnit.NANOSECONDS.toMillis(config.requestTimeoutNs()) + ", members=" + config.members()
                 + ", problems=" + leader.problems() + ", last refusal=" + lastRefusal;
         if (inDoubt > 0) {
-            return new IndeterminateOutcomeException(
-                    "a request to the leader may or may not have been done: " + circumstances
-                            + "; check the members, and repeat it. A node of an older release closes the connection");
+            return new IndeterminateOutcomeException("a request to the leader may or may not have been done: "
+                    + circumstances + "; check the members, and repeat it. A node of an older release"
+                    + " closes the connection if it does not know the request");
         }
         return new NoLeaderException("no leader accepted the request: " + circumstances
                 + "; check that a majority of the nodes is running and that the addresses are correct");

@@ -370,7 +370,7 @@ final class MemberConnection implements AutoCloseable {
             listener.onFound();
         } else {
             fail(
-                    "belongs to another cluster than the first node that served this client: clusterId="
+                    "is not in the same cluster as the first node that served this client: clusterId="
                             + welcome.clusterId() + ", first=" + cluster.id(),
                     nowNs);
         }

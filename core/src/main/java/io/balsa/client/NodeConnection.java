@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeConnection implements AutoCloseable {
     /** Reason to report if the other side closes a new connection without a message. */
-    static final String NO_GREETING = "closed without a greeting, as the port for other nodes does in older releases";
+    static final String NO_GREETING =
+            "closed without any message; this may be the peer port of a node of an older release";
 
     private static final int SCHEMA_ID_OFFSET = WireFrame.HEADER_LENGTH + MessageHeaderDecoder.schemaIdEncodingOffset();
 

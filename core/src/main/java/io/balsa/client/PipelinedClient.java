@@ -271,8 +271,8 @@ public final class PipelinedClient implements AutoCloseable {
     String whyNotSent() {
         final String timeout = "timeoutMs=" + TimeUnit.NANOSECONDS.toMillis(config.requestTimeoutNs());
         if (isDiskFull()) {
-            return "no session: the disk of the leader is full, or the disks of a majority are,"
-                    + " or a zone that commits need is away: leader=" + leader.address() + ", " + timeout
+            return "no session: the disk of the leader is full, the disks of a majority"
+                    + " are full, or a required zone is unreachable: leader=" + leader.address() + ", " + timeout
                     + "; free space there or check the zones";
         }
         final boolean isIdle = leader.isUp() && commands.size() + queries.size() == 0;

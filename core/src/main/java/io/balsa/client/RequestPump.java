@@ -191,7 +191,8 @@ final class RequestPump implements Runnable, ReplyHandler {
                         status,
                         new IndeterminateOutcomeException("no answer to a command that was sent: timeoutMs="
                                 + TimeUnit.NANOSECONDS.toMillis(config.requestTimeoutNs())
-                                + "; it may or may not have been applied, or may still be: before you repeat it, wait"
+                                + "; it may or may not have been applied, and may still be"
+                                + " applied later. Before you repeat it, wait"
                                 + " for the answer to another command, and then read the state"));
             case REPLY_EVICTED, RESPONSE_TOO_LARGE ->
                 request.fail(
@@ -204,8 +205,8 @@ final class RequestPump implements Runnable, ReplyHandler {
                         length > 0
                                 ? new RequestRejectedException(buffer.getStringWithoutLengthUtf8(offset, length))
                                 : new ClientException(
-                                        "the state machine threw an exception at the command, which may have changed"
-                                                + " something before; see the logs of the nodes"));
+                                        "the state machine threw an exception while applying the command, so the"
+                                                + " command may be partly applied; see the logs of the nodes"));
             case DISK_FULL -> request.fail(status, diskFull());
             case LEADER_LOST, SHUTTING_DOWN, WINDOW_EXCEEDED, CHANGE_REFUSED, CHANGE_DELAYED, TOO_OLD ->
                 request.fail(status, new ClientException("command refused: status=" + status + "; it was not applied"));
@@ -247,7 +248,7 @@ final class RequestPump implements Runnable, ReplyHandler {
     private LeaderDiskFullException diskFull() {
         return new LeaderDiskFullException(
                 "command refused, it was not applied: the disk or the memory of the leader is full,"
-                        + " or the disks of a majority are, or a zone that commits need is away: leader="
+                        + " the disks of a majority are full, or a required zone is unreachable: leader="
                         + client.leaderAddress() + "; free space there or check the zones, and send it again");
     }
 

@@ -2,9 +2,9 @@ package io.balsa.client;
 
 /** The reason why a port cannot serve this client. The client detects it from the first bytes that it receives. */
 enum WrongPort {
-    NEEDS_TLS(
-            "the node requires TLS, and this client has connected without it; set tls.mode and the"
-                    + " files of a certificate: for the scripts in the file that BALSA_TLS names, in a program with ClientConfig.Builder.tls"),
+    NEEDS_TLS("the node requires TLS, and this client has connected without it; set tls.mode"
+            + " and the certificate files. For the scripts, set them in the file that"
+            + " BALSA_TLS names. In a program, use ClientConfig.Builder.tls"),
     FOR_NODES("this is the port for other nodes; use the client port, which is the second port of a member");
 
     private final String text;

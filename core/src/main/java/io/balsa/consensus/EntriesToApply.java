@@ -46,7 +46,7 @@ final class EntriesToApply {
         final long taken = output.onCommit(index);
         if (taken > index) {
             throw new InvariantViolation(
-                    "more entries were taken than were offered: taken=" + taken + ", commitIndex=" + index);
+                    "the output accepted more entries than it was offered: taken=" + taken + ", commitIndex=" + index);
         }
         final boolean told = taken > takenIndex;
         takenIndex = Math.max(takenIndex, taken);

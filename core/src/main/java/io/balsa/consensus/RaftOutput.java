@@ -37,7 +37,8 @@ public interface RaftOutput {
      */
     default void onEntriesLost(final long index) {
         throw new InvariantViolation("this node lacks entries that it acknowledged: up to index=" + index
-                + "; its disk was put back to an older state. Give it an empty one under another id");
+                + "; its disk was restored to an older state. Replace the"
+                + " node: use an empty disk and a new node id");
     }
 
     /**

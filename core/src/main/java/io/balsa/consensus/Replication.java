@@ -119,8 +119,8 @@ final class Replication {
                 state.commitIndex(),
                 rounds.newest());
         if (taken > 0 && Taken.entries(taken) > entryCount) {
-            throw new InvariantViolation("more entries were taken than were offered: taken=" + Taken.entries(taken)
-                    + ", entryCount=" + entryCount + ", peerId=" + tracker.memberAt(slot));
+            throw new InvariantViolation("the output accepted more entries than it was offered: taken="
+                    + Taken.entries(taken) + ", entryCount=" + entryCount + ", peerId=" + tracker.memberAt(slot));
         }
         return Taken.entries(taken) == 0 && entryCount > 0 ? Taken.NOTHING : taken;
     }

@@ -53,9 +53,9 @@ public final class RoomToOverwrite {
         }
         final long left = leftBytes();
         if (left - newBytes < leastBytes) {
-            throw new DiskFullException(
-                    "the file system writes each byte to a new place, and a new file would leave too little"
-                            + " space for that: free=" + left + " bytes, needed=" + (leastBytes + newBytes) + " bytes");
+            throw new DiskFullException("the file system is copy-on-write, and a new file would leave"
+                    + " too little space for overwriting files: free=" + left + " bytes, needed="
+                    + (leastBytes + newBytes) + " bytes");
         }
     }
 }

@@ -88,8 +88,8 @@ public final class KvUsers {
                         .noneMatch(user -> user.getValue().password() != null && rights.isRoot(user.getKey()))) {
             throw new KvException(
                     KvStatus.PERMISSION_DENIED,
-                    "no user could change the rights any more, so nothing was changed; first create one with the role "
-                            + KvRights.ROOT + " and a password");
+                    "this would leave no user who can change the rights, so nothing"
+                            + " was changed; first create a user with the role " + KvRights.ROOT + " and a password");
         }
         return rights;
     }

@@ -43,9 +43,9 @@ final class StoreRoom {
             missedBytes = neededBytes;
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "the store has no memory to grow: it rejects writes, and still serves reads, and deletes unless"
-                            + " their history needs too much memory; compact the history, delete keys, or raise"
-                            + " -XX:MaxDirectMemorySize, or the memory of the machine if that is less, on every node:"
+                    "the store has no memory to grow: it rejects writes. Reads still work. Deletes work unless"
+                            + " their history needs too much memory. Compact the history, delete keys, or give every"
+                            + " node more memory (-XX:MaxDirectMemorySize, and enough RAM for it):"
                             + " usedBytes="
                             + store.usedBytes() + ", limitBytes="
                             + StateMemory.limitBytes());

@@ -150,8 +150,10 @@ public final class HardStateFile implements AutoCloseable {
     public void store(final long newTerm, final int newVotedFor) {
         synchronized (lock) {
             if (newTerm < term || newVotedFor < 0 || (newTerm == term && votedFor != 0 && newVotedFor != votedFor)) {
-                throw new IllegalArgumentException("hard state may not go back: term=" + newTerm + ", votedFor="
-                        + newVotedFor + ", storedTerm=" + term + ", storedVotedFor=" + votedFor);
+                throw new IllegalArgumentException(
+                        "the term must not decrease, and a vote must not change within a term: term=" + newTerm
+                                + ", votedFor=" + newVotedFor + ", storedTerm=" + term + ", storedVotedFor="
+                                + votedFor);
             }
             if (sequence > 0 && newTerm == term && newVotedFor == votedFor) {
                 return;

@@ -427,7 +427,7 @@ public final class LogInspector {
             }
             return null;
         } catch (final StorageException e) {
-            return new FoundDamage(scan.end(), scan.expected(), scan.found() + ", and a valid entry behind it", true);
+            return new FoundDamage(scan.end(), scan.expected(), scan.found() + ", and a valid entry after it", true);
         }
     }
 

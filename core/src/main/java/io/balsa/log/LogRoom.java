@@ -63,8 +63,8 @@ final class LogRoom {
     String refusal() {
         return roomToOverwrite.isEnough()
                 ? allocator.refusal()
-                : "the file system writes each byte to a new place and has no more than " + roomToOverwrite.leftBytes()
-                        + " bytes left";
+                : "the file system is copy-on-write, so it needs space for"
+                        + " overwriting files, but has no more than " + roomToOverwrite.leftBytes() + " bytes left";
     }
 
     private boolean hasSpare(final int frameBytes) {

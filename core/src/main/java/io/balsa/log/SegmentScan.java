@@ -132,7 +132,7 @@ final class SegmentScan {
             return "zeroes";
         }
         if (EntryFrame.wholeLength(buffer, offset, buffer.capacity() - offset) == EntryFrame.INVALID) {
-            return "a frame of impossible length " + length;
+            return "a frame of invalid length " + length;
         }
         final int expected = EntryFrame.computeSeal(buffer, offset, new FrameChecksum());
         final int found = EntryFrame.seal(buffer, offset);

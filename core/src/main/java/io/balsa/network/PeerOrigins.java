@@ -213,9 +213,9 @@ public final class PeerOrigins implements OriginRules {
                             + " node="
                             + nodeId
                             + ", origin=" + own.get() + ", peer=" + peer.peerId() + ", its origin=" + peer.origin()
-                            + "; to keep the data of a majority, empty the data directory of each other node; to keep"
-                            + " that of a minority, empty none, because no leader could be elected: put back the old"
-                            + " directories of the majority, or restore a backup");
+                            + ". To keep the data of a majority, empty the data directories of the other nodes. To"
+                            + " keep the data of a minority, do not empty any directory, or no leader can be"
+                            + " elected. Instead, put back the old directories of the majority, or restore a backup");
         }
     }
 }

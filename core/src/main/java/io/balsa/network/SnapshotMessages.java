@@ -37,7 +37,7 @@ final class SnapshotMessages {
                 new SnapshotId(message.index(), message.snapshotTerm(), message.writer(), message.length());
         final long leastIndex = message.leastIndex();
         if (PeerMessage.isOutOfRange(term, 0, 0) || isImpossible(id) || leastIndex < 1 || leastIndex > id.index()) {
-            return "impossible snapshot";
+            return "invalid snapshot";
         }
         if (origins.mayFollow(from, term, id.index(), id.term())) {
             handler.onSnapshotOffer(from, term, id, leastIndex);
@@ -68,7 +68,7 @@ final class SnapshotMessages {
         final SnapshotId id =
                 new SnapshotId(message.index(), message.snapshotTerm(), message.writer(), message.length());
         if (isImpossible(id) || number < 0 || bodyLength == 0) {
-            return "impossible part of a snapshot";
+            return "invalid part of a snapshot";
         }
         handler.onSnapshotPart(from, id, number, buffer, block + SnapshotPartDecoder.BLOCK_LENGTH, bodyLength);
         return null;
@@ -80,7 +80,7 @@ final class SnapshotMessages {
         final SnapshotId id =
                 new SnapshotId(message.index(), message.snapshotTerm(), message.writer(), message.length());
         if (id.index() != 0 && isImpossible(id)) {
-            return "impossible snapshot";
+            return "invalid snapshot";
         }
         handler.onSnapshotGone(from, id);
         return null;
@@ -92,7 +92,7 @@ final class SnapshotMessages {
         final long term = message.term();
         final long index = message.index();
         if (PeerMessage.isOutOfRange(term, 0, 0) || index < 1) {
-            return "impossible snapshot";
+            return "invalid snapshot";
         }
         handler.onSnapshotEnded(from, term, index, message.flags().succeeded());
         return null;

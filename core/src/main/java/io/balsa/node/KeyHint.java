@@ -37,7 +37,7 @@ public final class KeyHint {
                 nearest = "; did you mean " + key + "?";
             }
         }
-        return nearest.isEmpty() ? "; known are " + String.join(", ", known) : nearest;
+        return nearest.isEmpty() ? "; known settings: " + String.join(", ", known) : nearest;
     }
 
     /** Returns the Levenshtein distance of two texts: the number of characters to insert, delete or change. */

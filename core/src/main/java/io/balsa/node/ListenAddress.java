@@ -105,9 +105,10 @@ final class ListenAddress {
             warn(
                     config,
                     port,
-                    "members on other machines cannot reach this node, since its address in the members list leads"
-                            + " each of them to itself: host=" + host
-                            + "; write one that they can reach, the same on every node, and use bind to listen on another");
+                    "members on other machines cannot reach this node, because its address in"
+                            + " the members list is a local address on every machine: host=" + host
+                            + "; write an address that they can reach, the same on every"
+                            + " node. To listen on a different address, set bind");
         }
     }
 

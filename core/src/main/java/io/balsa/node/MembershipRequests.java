@@ -102,7 +102,7 @@ final class MembershipRequests {
             if (joins(operation)
                     && joiningId != 0
                     && addresses.get().stream().noneMatch(member -> member.nodeId() == joiningId)) {
-                throw new IllegalArgumentException("no address is known of a node that is to join: nodeId=" + joiningId
+                throw new IllegalArgumentException("the address of the node that joins is unknown: nodeId=" + joiningId
                         + ", members=" + addresses.get()
                         + "; start it with the setting advertise, or add it to the setting members of all nodes");
             }
@@ -368,7 +368,7 @@ final class MembershipRequests {
     /** Reports an unknown outcome for all changes in the log, because this leader may be unable to commit for a long time. */
     void onStuck() {
         changes.removeIf(change -> forsake(
-                change.done(), "the other members store no entries, their disks may be full or a zone may be away"));
+                change.done(), "the other members store no entries: their disks may be full or a zone may be down"));
     }
 
     void close() {

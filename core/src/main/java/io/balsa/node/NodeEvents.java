@@ -125,8 +125,9 @@ final class NodeEvents {
         log(
                 System.Logger.Level.ERROR,
                 "node {0} and node {1} have applied the same entries, but their states differ: last equal index={2},"
-                        + " first different index={3}; the state machine applies an entry between them differently, or"
-                        + " a machine has damaged memory. Replace the node that differs from most others",
+                        + " first different index={3}; either the state machine is not"
+                        + " deterministic for an entry in this range, or a machine has faulty"
+                        + " memory. Replace the node that differs from most others",
                 nodeId,
                 peerId,
                 equalIndex,
@@ -147,7 +148,7 @@ final class NodeEvents {
                 System.Logger.Level.WARNING,
                 "node {0} lacks entries that it once acknowledged: lastIndex={1}, acknowledged={2}; its disk was"
                         + " replaced by an older state, or has lost data. The node does not vote until it has them again."
-                        + " To get them, it and the leader need version 2 of the peer protocol or newer",
+                        + " To get them, the node and the leader need version 2 of the peer protocol or newer",
                 nodeId,
                 lastIndex,
                 index);
@@ -165,8 +166,8 @@ final class NodeEvents {
     static void memoryDamaged(final int nodeId, final Path file) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} does not know any more how much of the log another member had, and will ask it again:"
-                        + " damaged file={1}",
+                "node {0} has lost its record of how much of the log another"
+                        + " member had, and will ask that member again:" + " damaged file={1}",
                 nodeId,
                 file);
     }
@@ -244,7 +245,7 @@ final class NodeEvents {
     static void stageTimesLost(final int nodeId, final IOException e) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} records no stage times any more, but continues: cause={1}",
+                "node {0} has stopped recording stage times, but continues: cause={1}",
                 nodeId,
                 e.getMessage());
     }
@@ -265,12 +266,14 @@ final class NodeEvents {
     static void otherAddressAnnounced(final Member self, final String other, final boolean isAnswered) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} has another address than the members know: own={1}, known={2}; {3}",
+                "node {0} has an address that differs from the one that the"
+                        + " other members know: own={1}, known={2}; {3}",
                 self.nodeId(),
                 self.address(),
                 other,
                 isAnswered
-                        ? "it announces its own. Make sure that no process with this node id runs at the other address"
+                        ? "the node announces its own address. Make sure that no process"
+                                + " with this node id runs at the other address"
                         : "if another machine has replaced this one, stop this node. Otherwise set advertise");
     }
 

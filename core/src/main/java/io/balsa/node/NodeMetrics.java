@@ -78,7 +78,8 @@ final class NodeMetrics {
         gauge("balsa_applied_index", "Index of the last entry applied to the state machine.", status::appliedIndex);
         gauge(
                 "balsa_state_age_seconds",
-                "Time since the state of this node contained everything that was committed. A few milliseconds are"
+                "Time since the state of this node last contained everything"
+                        + " that was committed. A few milliseconds are"
                         + " normal. It grows while the node catches up, and while it knows no leader.",
                 () -> status.stateAgeNs() / NS_PER_SECOND);
         gauge(
@@ -150,8 +151,8 @@ final class NodeMetrics {
                 () -> archive.hasFailed() ? 1 : 0);
         gauge(
                 "balsa_archive_lag_seconds",
-                "Time since the archive contained all entries that this node had applied, 0 without archive.dir. Less"
-                        + " than a second is normal.",
+                "Time since the archive last contained all entries that this"
+                        + " node had applied, 0 without archive.dir. Less" + " than a second is normal.",
                 () -> archive.lagNs() / NS_PER_SECOND);
         counter(
                 "balsa_archive_gaps_total",

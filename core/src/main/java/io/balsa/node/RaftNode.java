@@ -247,7 +247,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     InvokedAgents invokedAgents() {
         if (invokedAgents == null) {
             throw new IllegalStateException("the node's own thread runs its duty cycle: threadingMode="
-                    + config.threadingMode() + "; only INVOKER is stepped by the caller");
+                    + config.threadingMode() + "; the caller may run the duty cycle only in the mode INVOKER");
         }
         return invokedAgents;
     }
@@ -416,8 +416,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     private void run(final AgentRunner runner) {
         runner.run();
         if (!closed) {
-            onError(new IllegalStateException("a thread of the node was interrupted, which ends it: thread="
-                    + Thread.currentThread().getName() + "; only close may end a node"));
+            onError(new IllegalStateException("a thread of the node was interrupted, so the node stops: thread="
+                    + Thread.currentThread().getName() + "; use close() to stop a node"));
         }
         if (runner == dutyCycle && failure.get() != null) {
             tellFailureOnAnotherThread();

@@ -54,12 +54,13 @@ final class SettingText {
     static Path directory(final String key, final String value) {
         if (value.isEmpty()) {
             throw new IllegalArgumentException(
-                    "setting is empty: " + key + "=; name a folder, . for the one where the process runs");
+                    "setting is empty: " + key + "=; name a folder, or . for the working directory");
         }
         if (isForAShell(value)) {
             throw new IllegalArgumentException("not a plain path: " + key + "=" + value
-                    + "; write all of it, without quotes, ~, file:, a drive, variables, invisible characters or a comment behind it, or "
-                    + asItStands(value) + " if earlier starts made a folder of that very name");
+                    + "; write the full path, without quotes, ~, file:, a drive letter,"
+                    + " variables, invisible characters or a trailing comment. Write "
+                    + asItStands(value) + " if an earlier start created a folder with exactly that name");
         }
         return PathText.parse(value);
     }
@@ -113,7 +114,7 @@ final class SettingText {
                 throw outOfRange(key, value, Long.MAX_VALUE);
             }
             throw new IllegalArgumentException("setting is not a number: " + key + "=" + value
-                    + "; write digits alone, and a comment on a line of its own");
+                    + "; write only digits, and a comment on a line of its own");
         }
     }
 

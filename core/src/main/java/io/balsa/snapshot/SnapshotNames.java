@@ -48,8 +48,9 @@ final class SnapshotNames {
                     + owner.clusterId() + ", found=" + head.writer() + "; move it to the node that it belongs to");
         }
         if (!nameOf(file.path()).equals(name(head.index(), head.term()) + SNAPSHOT)) {
-            throw new StorageException("snapshot has the name of another one: file=" + file.path() + ", found index="
-                    + head.index() + ", term=" + head.term() + "; put back the file that belongs here");
+            throw new StorageException(
+                    "the snapshot's file name does not match its content: file=" + file.path() + ", found index="
+                            + head.index() + ", term=" + head.term() + "; put back the file that belongs here");
         }
     }
 }

@@ -83,7 +83,7 @@ record PemFiles(Path certificate, Path key, Path authorities) {
             return context;
         } catch (final GeneralSecurityException | IOException e) {
             throw new IllegalArgumentException(
-                    "no TLS with these files: tls.certificate=" + certificate + ", tls.key=" + key
+                    "TLS cannot be set up with these files: tls.certificate=" + certificate + ", tls.key=" + key
                             + ", tls.authorities=" + authorities + ", reason=" + e,
                     e);
         }

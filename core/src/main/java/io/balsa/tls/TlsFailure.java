@@ -49,7 +49,7 @@ final class TlsFailure {
         if (text.matches(".*(protocol_version|Client requested protocol|supported protocol versions).*")) {
             return "the other side does not use TLS 1.3 (" + text + ")";
         }
-        return text + "; the log of the other side may have more";
+        return text + "; the log of the other side may have more details";
     }
 
     private static boolean isUntrusted(final Throwable cause) {

@@ -106,7 +106,8 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
     }
 
     private static IOException noAnswer(final @Nullable IOException cause) {
-        return new IOException("closed during the TLS handshake; is TLS off on the other side, see tls.mode?", cause);
+        return new IOException(
+                "closed during the TLS handshake; TLS may be off on the other side, so check its tls.mode", cause);
     }
 
     @Override

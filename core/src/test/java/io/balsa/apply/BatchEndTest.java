@@ -83,7 +83,7 @@ class BatchEndTest {
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(agent::doWork)
                     .isInstanceOf(ApplyException.class)
-                    .hasMessageContaining("batch could not be ended: appliedIndex=2")
+                    .hasMessageContaining("the state machine failed in onBatchEnd: appliedIndex=2")
                     .hasMessageContaining("asked to fail at the end of a batch");
         }
         assertThat(machine.batchEnds).hasSize(1);

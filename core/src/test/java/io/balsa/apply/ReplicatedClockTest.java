@@ -141,7 +141,7 @@ class ReplicatedClockTest {
 
         assertThatThrownBy(() -> replica.timers().schedule(1, 1))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("while the state machine applies");
+                .hasMessageContaining("only while it handles a command");
         assertThatThrownBy(() -> replica.timers().cancel(1)).isInstanceOf(IllegalStateException.class);
         assertThat(replica.timers().expiryMs(1)).isEqualTo(Timers.NOT_SCHEDULED);
     }

@@ -207,7 +207,7 @@ class FlowControlTest {
 
         assertThatThrownBy(leader::drain)
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessage("more entries were taken than were offered: taken=9, commitIndex=2");
+                .hasMessage("the output accepted more entries than it was offered: taken=9, commitIndex=2");
     }
 
     // ---- ahead of the leader's own disk

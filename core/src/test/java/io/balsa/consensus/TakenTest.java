@@ -34,6 +34,6 @@ class TakenTest {
 
         assertThatThrownBy(leader::drain)
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessage("more entries were taken than were offered: taken=2, entryCount=1, peerId=2");
+                .hasMessage("the output accepted more entries than it was offered: taken=2, entryCount=1, peerId=2");
     }
 }

@@ -32,7 +32,7 @@ class KvUsersTest {
                 new KvRights.Permission(KvRange.prefix("app/"), true, true),
                 new KvRights.Permission(KvRange.key("config"), true, false));
         users.putUser("ann", "secret", "app");
-        assertThatThrownBy(users::enable).hasMessageContaining("create one with the role root");
+        assertThatThrownBy(users::enable).hasMessageContaining("create a user with the role root");
         users.putUser("admin", "strong", KvRights.ROOT);
         users.enable();
     }

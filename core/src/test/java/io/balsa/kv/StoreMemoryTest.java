@@ -177,7 +177,8 @@ class StoreMemoryTest {
         assertThat(log.linesWith("no memory to grow"))
                 .singleElement()
                 .asString()
-                .contains("on every node: usedBytes=81920, limitBytes=");
+                .contains("every node more memory (-XX:MaxDirectMemorySize, and enough"
+                        + " RAM for it): usedBytes=81920, limitBytes=");
     }
 
     @Thorough

@@ -72,7 +72,7 @@ class ChangeRequestsTest {
                 .hasMessageContaining("reason=NOT_A_VOTER");
         assertThatThrownBy(() -> change(ClusterOperation.ADD_VOTER, 5))
                 .isInstanceOf(ClientException.class)
-                .hasMessageContaining("no address is known of a node that is to join: nodeId=5");
+                .hasMessageContaining("the address of the node that joins is unknown: nodeId=5");
         assertThatThrownBy(() -> change(ClusterOperation.NULL_VAL, 1))
                 .isInstanceOf(ClientException.class)
                 .hasMessageContaining("operation not known to this node: operation=255");

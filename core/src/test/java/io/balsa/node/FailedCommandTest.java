@@ -27,7 +27,7 @@ class FailedCommandTest {
             assertThat(client.command(5L)).isEqualTo(5);
             assertThatThrownBy(() -> client.command(Long.MAX_VALUE))
                     .isExactlyInstanceOf(ClientException.class)
-                    .hasMessageContaining("the state machine threw an exception at the command");
+                    .hasMessageContaining("the state machine threw an exception while applying the command");
 
             assertThat(client.command(1L)).isEqualTo(6);
             assertThat(node.failure()).isNull();

@@ -126,7 +126,7 @@ class NodeArchiveTest {
 
         assertThatThrownBy(() -> open().atTime(() -> new NumberLog(10), unknown))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("the archive was behind at this time");
+                .hasMessageContaining("archiving was delayed at this time");
     }
 
     private LocalCluster start() {

@@ -100,7 +100,8 @@ class NodeBeginningTest {
             List.of(2, 3).forEach(cluster::start);
             writeAll(cluster, FEW);
             cluster.start(1);
-            run(cluster, () -> !events.linesWith("of a minority, empty none").isEmpty());
+            run(cluster, () -> !events.linesWith("of a minority, do not empty any directory")
+                    .isEmpty());
 
             List.of(2, 3).forEach(cluster::stop);
             List.of(2, 3).forEach(this::empty);

@@ -229,7 +229,7 @@ class NodeConfigTest {
         assertThatThrownBy(() -> with("data.dir", path))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("not a plain path: data.dir=" + path)
-                .hasMessageContaining(" or " + asItStands + " if earlier starts");
+                .hasMessageContaining(". Write " + asItStands + " if an earlier start");
         assertThat(with("data.dir", asItStands).dataDirectory().toAbsolutePath().normalize())
                 .isEqualTo(Path.of(path).toAbsolutePath());
         final NodeConfig config = NodeConfig.builder()

@@ -213,7 +213,7 @@ class StageRecorderTest {
             assertThat(writer.doWork()).isZero();
         }
 
-        assertThat(log.linesWith("records no stage times any more")).hasSize(1);
+        assertThat(log.linesWith("has stopped recording stage times")).hasSize(1);
         assertThat(indexes()).isEmpty();
     }
 

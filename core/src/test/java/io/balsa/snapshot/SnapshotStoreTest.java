@@ -364,7 +364,7 @@ class SnapshotStoreTest {
         final Path renamed = DIRECTORY.resolve(name(6));
         put(disk, renamed, whole);
         assertThatThrownBy(() -> open(disk))
-                .hasMessageContaining("snapshot has the name of another one: file=" + renamed);
+                .hasMessageContaining("the snapshot's file name does not match its content: file=" + renamed);
         disk.delete(renamed);
 
         disk.damage(file.path(), 0, headOfFormat(2, whole));

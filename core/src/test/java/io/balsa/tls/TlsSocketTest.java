@@ -202,7 +202,7 @@ class TlsSocketTest {
         echo.rejectsTls = true;
         final SelectorProvider sockets = authority.client(TlsMode.OPTIONAL).over(SelectorProvider.provider());
 
-        assertThatThrownBy(() -> new Caller(sockets, echo)).hasMessageContaining("is TLS off on the other side");
+        assertThatThrownBy(() -> new Caller(sockets, echo)).hasMessageContaining("TLS may be off on the other side");
         try (Caller second = new Caller(sockets, echo)) {
             second.exchange(new Random(4), MEBIBYTE);
         }

@@ -212,7 +212,7 @@ final class Replicas<C, Q, R> {
                 : result.failure != null;
         if (!isExpected) {
             throw fail(
-                    "the result is not that of the model: " + textAt(index) + line(result) + "\n  model: "
+                    "the result differs from the model's result: " + textAt(index) + line(result) + "\n  model: "
                             + (failure == null ? text(expected) : text(failure)),
                     null);
         }

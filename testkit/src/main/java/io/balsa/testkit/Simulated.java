@@ -135,9 +135,10 @@ public final class Simulated<C, Q, R> {
             if (!(old instanceof TimedStateMachine)
                     && next instanceof TimedStateMachine timed
                     && timed.timedSince() <= old.commandVersion()) {
-                throw new IllegalArgumentException("the clock of the new build would stop the previous one: timedSince="
-                        + timed.timedSince() + ", previous commandVersion=" + old.commandVersion()
-                        + "; raise commandVersion, and return it from timedSince");
+                throw new IllegalArgumentException(
+                        "the new build would write clock entries that stop nodes of the previous build: timedSince="
+                                + timed.timedSince() + ", previous commandVersion=" + old.commandVersion()
+                                + "; raise commandVersion, and return it from timedSince");
             }
         }
         return new Simulated<>(service.upgradedFrom(previous), runs);

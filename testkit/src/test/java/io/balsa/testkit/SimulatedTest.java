@@ -172,7 +172,7 @@ class SimulatedTest {
                 .commands(SimulatedTest::name)
                 .model(SimulatedTest::model));
 
-        assertThat(report).startsWith("the result is not that of the model: b, index=");
+        assertThat(report).startsWith("the result differs from the model's result: b, index=");
         assertThat(report).containsPattern("node \\d: 2, .*\n  model: 1\n");
     }
 

@@ -76,8 +76,8 @@ public final class Doctor {
                         : Finding.noisy(
                                 "cores",
                                 found,
-                                "the load and the nodes share them: compare only ratios within a run, and branches"
-                                        + " with bench ab"));
+                                "the load and the nodes share the cores: compare only"
+                                        + " ratios within a run, and branches" + " with bench ab"));
     }
 
     private void governor() {
@@ -117,14 +117,14 @@ public final class Doctor {
         final String subject = resource + " pressure";
         if (percent.isEmpty()) {
             findings.add(Finding.noisy(
-                    subject, "not told", "this kernel does not report waiting tasks; it was built without CONFIG_PSI"));
+                    subject, "unknown", "this kernel does not report waiting tasks; it was built without CONFIG_PSI"));
             return;
         }
         final String found = String.format(Locale.ROOT, "%.1f%% of the last ten seconds", percent.get());
         findings.add(
                 percent.get() <= MOST_PRESSURE_PERCENT
                         ? Finding.good(subject, found)
-                        : Finding.noisy(subject, found, "tasks already wait for it before a run starts"));
+                        : Finding.noisy(subject, found, "tasks already wait for this resource before a run starts"));
     }
 
     private static Optional<Double> pressurePercent(final String resource) {
@@ -148,18 +148,16 @@ public final class Doctor {
                 hiccups.maxNs() / NS_PER_MS);
         findings.add(
                 hiccups.p999Ns() <= LONG_HICCUP_MS * NS_PER_MS
-                        ? Finding.good("hiccups of a sleeper", found)
+                        ? Finding.good("wake-up delay", found)
                         : Finding.noisy(
-                                "hiccups of a sleeper",
-                                found,
-                                "the highest latencies of a load cannot be shorter than this"));
+                                "wake-up delay", found, "the highest latencies under load will be at least this long"));
     }
 
     private void stalls(final long durationNs) throws IOException, InterruptedException {
         final StallProbe.Stalls stalls = StallProbe.run(data, durationNs);
         final String found = String.format(
                 Locale.ROOT,
-                "stand still %.1f%% of the time, at most %.0f ms%s",
+                "stalled %.1f%% of the time, at most %.0f ms%s",
                 PERCENT * stalls.share(),
                 stalls.longestNs() / NS_PER_MS,
                 stalls.capped() ? ", at intervals of 100 ms" : "");

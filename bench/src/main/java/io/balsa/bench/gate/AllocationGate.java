@@ -115,7 +115,7 @@ public final class AllocationGate {
     /** Returns the flame graph's path, or the reason why there is none. The benchmark fails the gate in both cases. */
     private String where(final MicroRecord record) throws InterruptedException {
         try {
-            return "see where: " + draw(record);
+            return "flame graph of the allocations: " + draw(record);
         } catch (final IOException e) {
             return "no flame graph: " + e.getMessage();
         }

@@ -163,7 +163,7 @@ public final class JmhSuite {
             final List<String> failures = new ArrayList<>();
             watch.reasons()
                     .forEach((benchmark, reason) -> failures.add("a benchmark failed: benchmark=" + benchmark
-                            + ", cause=" + (reason.isEmpty() ? "not told" : reason) + ", log=" + log));
+                            + ", cause=" + (reason.isEmpty() ? "unknown" : reason) + ", log=" + log));
             return new Outcome(watch.measured(), failures);
         } catch (final RunnerException e) {
             throw new IOException("benchmarks failed: cause=" + e.getMessage() + ", log=" + log, e);

@@ -58,7 +58,7 @@ public final class DiffPage {
 
     private static String changes(final List<StackDiff.Change> changes) {
         if (changes.isEmpty()) {
-            return "<p class=\"empty\">No method changed its own share.</p>";
+            return "<p class=\"empty\">No method's own share of the samples changed.</p>";
         }
         final Table table = new Table("", "<method itself", "A", "B", "B - A");
         for (final StackDiff.Change change : changes) {

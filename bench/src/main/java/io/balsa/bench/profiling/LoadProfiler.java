@@ -106,7 +106,7 @@ public final class LoadProfiler implements AutoCloseable {
         final int leaderAfterwards = cluster.awaitLeader();
         if (leaderAfterwards != leaderId) {
             throw new IOException("the leader changed during the profiling: before=" + leaderId + ", after="
-                    + leaderAfterwards + "; try again on a calmer machine");
+                    + leaderAfterwards + "; try again on a quieter machine");
         }
         return nodes;
     }

@@ -15,7 +15,7 @@ public enum ProfileEvent {
     /** Allocated bytes on the heap. */
     ALLOC("every 16 KiB", "bytes", List.of("alloc=16384")),
     /** Time during which threads wait for monitors and locks. */
-    LOCK("waits from 1 µs on", "ns", List.of("lock=1000"));
+    LOCK("waits of 1 µs or more", "ns", List.of("lock=1000"));
 
     private final String interval;
     private final String unit;

@@ -40,7 +40,7 @@ final class RunTables {
     Table machine() {
         final Table table = new Table(
                 "Machine: medians, ms",
-                "<looked at",
+                "<measured",
                 "after s",
                 "sync alone",
                 "p99",

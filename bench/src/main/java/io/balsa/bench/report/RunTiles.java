@@ -99,7 +99,7 @@ final class RunTiles {
             tile(
                     "knee: " + KneeChart.name(knee) + " within " + Format.time(knee.objectiveNs()),
                     found == 0 ? "none" : Format.count(found) + "/s",
-                    "highest rate that keeps it");
+                    "highest rate that meets this objective");
         }
     }
 
@@ -116,7 +116,7 @@ final class RunTiles {
             tile(
                     "leader killed to next commit",
                     Format.seconds(recovery.getAsDouble()) + " s",
-                    lost == 0 ? "nothing lost, nothing twice" : lost + " commands lost or twice");
+                    lost == 0 ? "no command lost or applied twice" : lost + " commands lost or applied twice");
         }
     }
 

@@ -25,7 +25,7 @@ public final class Remarks {
     private static final double GREATEST_ERROR = 0.5;
 
     private static final String REFUSED =
-            "the host or a quota kept back processor time; the slowest commands had to wait for a processor";
+            "the host or a quota withheld processor time; the slowest commands had to wait for a processor";
     private static final String SHARED = "other programs used the processors";
 
     private Remarks() {}
@@ -76,7 +76,7 @@ public final class Remarks {
         final List<String> remarks = new ArrayList<>();
         add(remarks, REFUSED, refused);
         add(remarks, SHARED, shared);
-        add(remarks, "scores that did not settle; use more forks and longer iterations", unsettled);
+        add(remarks, "scores that did not become stable; use more forks and longer iterations", unsettled);
         return remarks;
     }
 

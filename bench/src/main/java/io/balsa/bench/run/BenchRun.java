@@ -140,7 +140,7 @@ public final class BenchRun {
                     + environment.dataDisk().fileSystem() + "; choose a directory on a disk with --data-dir");
         }
         looks.take("before all");
-        progress.phase("hiccups of the idle machine", settings.seconds(BenchSetting.HICCUP_SECONDS));
+        progress.phase("wake-up delays of the idle machine", settings.seconds(BenchSetting.HICCUP_SECONDS));
         hiccup = LatencySummary.of(HiccupProbe.run(settings.nanos(BenchSetting.HICCUP_SECONDS)));
         saveUnfinished();
         if (plan.wantsCluster()) {

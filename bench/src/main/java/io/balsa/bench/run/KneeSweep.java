@@ -76,7 +76,7 @@ final class KneeSweep {
                 search.knee() == 0
                         ? "knee: below %,d/s, where the search began"
                                 .formatted(settings.integer(BenchSetting.KNEE_FROM))
-                        : "knee: %,d/s keep p%s within %s ms"
+                        : "knee: up to %,d/s, p%s stays within %s ms"
                                 .formatted(search.knee(), settings.text(BenchSetting.KNEE_PERCENTILE), objectiveMs()));
         return new KneeRecord(percentile, objectiveNs, search.knee(), List.copyOf(steps));
     }

@@ -95,7 +95,7 @@ record RunPlan(
             missing.add(benchmarks - measured + " of " + benchmarks + " benchmarks");
         }
         if (benchmarks > 0 && settings.isOn(BenchSetting.JMH_GATE)) {
-            missing.add("verdict on what they allocate");
+            missing.add("the allocation check of the benchmarks");
         }
         return missing;
     }

@@ -73,7 +73,8 @@ final class ProfileWriter {
     private List<String> jvmArguments(final Candidate candidate) {
         final NodeProfile nodes = space.profile(candidate);
         final List<String> lines = new ArrayList<>();
-        lines.add("# One flag per line. As in " + from + ", but for what a search found, see README.md.");
+        lines.add(
+                "# One flag per line. As in " + from + ", except for the changes that a search found; see README.md.");
         lines.addAll(nodes.jvmArguments());
         return lines;
     }

@@ -51,7 +51,7 @@ public final class SearchSpace {
                 "-XX:+UseParallelGC",
                 "-XX:+UseZGC",
                 "-XX:+UseSerialGC");
-        space.flag("pages", "huge pages under heap", HUGE_PAGES, "small", "-XX:+UseTransparentHugePages");
+        space.flag("pages", "huge pages for the heap", HUGE_PAGES, "small", "-XX:+UseTransparentHugePages");
         space.values("sync", "thread that syncs", List.of("threading.mode"), "SHARED_INLINE_SYNC", "SHARED");
         space.values(
                 "own sync", "whether a leader applies before its own sync", List.of("apply.before.persist"), "0", "1");
@@ -67,8 +67,9 @@ public final class SearchSpace {
                 "128",
                 "8192",
                 "1024");
-        space.values("message", "most bytes of entries in a message", List.of("append.max.bytes"), "64k", "1m", "256k");
-        space.values("window", "messages under way to a follower", List.of("inflight.max"), "16", "64", "256");
+        space.values(
+                "message", "maximum bytes of entries in a message", List.of("append.max.bytes"), "64k", "1m", "256k");
+        space.values("window", "messages in flight to a follower", List.of("inflight.max"), "16", "64", "256");
         space.values("segment", "bytes of a log segment", List.of("segment.bytes"), "256m", "16m", "64m");
         space.values("commit", "whether commits are sent at once", List.of("commit.eager"), "1", "0");
         return space;

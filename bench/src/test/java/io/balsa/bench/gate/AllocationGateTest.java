@@ -31,8 +31,9 @@ class AllocationGateTest {
         assertThat(verdict.offenders()).singleElement().satisfies(offender -> {
             assertThat(offender.record().parameters()).isEqualTo(Map.of("allocates", "true"));
             assertThat(offender.record().allocatedBytesPerOp()).isGreaterThanOrEqualTo(40);
-            assertThat(offender.where()).startsWith("see where: ");
-            assertThat(Files.readString(Path.of(offender.where().substring("see where: ".length()))))
+            assertThat(offender.where()).startsWith("flame graph of the allocations: ");
+            assertThat(Files.readString(
+                            Path.of(offender.where().substring("flame graph of the allocations: ".length()))))
                     .contains("AllocatingBenchmark.make", "long[]");
         });
     }

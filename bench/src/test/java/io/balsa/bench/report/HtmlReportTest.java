@@ -180,8 +180,8 @@ class HtmlReportTest {
 
         assertThat(Files.readString(killed.report()))
                 .contains("<h3>Knee: the search did not end, for p99 within ", "<td>26,909</td>")
-                .doesNotContain("highest rate that keeps it", "knee 22,627/s");
-        assertThat(page).contains("highest rate that keeps it", "knee 22,627/s");
+                .doesNotContain("highest rate that meets this objective", "knee 22,627/s");
+        assertThat(page).contains("highest rate that meets this objective", "knee 22,627/s");
     }
 
     @Test

@@ -50,7 +50,7 @@ class RemarksTest {
     void shouldNameTheLoadAndKeepItOutOfTheHistoryWhenTheHostKeptProcessorTime() throws IOException {
         final RunRecord run = changed(json -> numbers(json, 1).put("refusedShare", 0.11));
 
-        assertThat(Remarks.of(run)).singleElement().asString().contains("kept back processor time", "closed-16 11%");
+        assertThat(Remarks.of(run)).singleElement().asString().contains("withheld processor time", "closed-16 11%");
         assertThat(RunFigures.of(run, directory))
                 .extracting(Figure::metric)
                 .contains("load.closed-1.p50")
@@ -64,7 +64,7 @@ class RemarksTest {
         assertThat(Remarks.ofLoads(List.of(quiet, quiet))).isEmpty();
         assertThat(Remarks.ofLoads(List.of(quiet, new Disturbance(0.12, 0), new Disturbance(0.03, 0.4))))
                 .satisfiesExactly(
-                        host -> assertThat(host).contains("kept back processor time", "up to 12% in 2 of 3 loads"),
+                        host -> assertThat(host).contains("withheld processor time", "up to 12% in 2 of 3 loads"),
                         others -> assertThat(others).contains("other programs", "up to 40% in 1 of 3 loads"));
     }
 
@@ -80,7 +80,7 @@ class RemarksTest {
         final RunRecord run = changed(json ->
                 ((ObjectNode) json.get("benchmarks").get(0)).put("score", 9.7).put("scoreError", 17.8));
 
-        assertThat(Remarks.of(run)).singleElement().asString().contains("did not settle", "9.70 ± 17.8 ns/op");
+        assertThat(Remarks.of(run)).singleElement().asString().contains("did not become stable", "9.70 ± 17.8 ns/op");
         assertThat(RunFigures.of(run, directory))
                 .extracting(Figure::metric)
                 .noneMatch(metric -> metric.startsWith("jmh.KvPutBenchmark"));

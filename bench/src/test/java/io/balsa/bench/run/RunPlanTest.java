@@ -25,7 +25,7 @@ class RunPlanTest {
                         "knee",
                         "3 of 3 kills",
                         "2 of 2 benchmarks",
-                        "verdict on what they allocate");
+                        "the allocation check of the benchmarks");
         assertThat(plan.missing(List.of("closed-1", "closed-16", "open-1000"), SEARCHING, 0, 0))
                 .startsWith("knee", "3 of 3 kills");
         assertThat(plan.missing(List.of("closed-1", "closed-16", "open-1000"), FOUND, 1, 0))
@@ -36,7 +36,7 @@ class RunPlanTest {
     void shouldMissTheVerdictAloneWhenAllBenchmarksRanThatAreGated() throws ProfileException {
         final List<String> loads = List.of("closed-1", "closed-16", "open-1000");
 
-        assertThat(plan("true").missing(loads, FOUND, 3, 2)).containsExactly("verdict on what they allocate");
+        assertThat(plan("true").missing(loads, FOUND, 3, 2)).containsExactly("the allocation check of the benchmarks");
         assertThat(plan("false").missing(loads, FOUND, 3, 2)).isEmpty();
     }
 

@@ -35,7 +35,8 @@ public final class ProtobufCodec<M extends MessageLite> implements Codec<M> {
         try {
             message.writeTo(output);
         } catch (final IOException e) {
-            throw new IllegalStateException("the message has another size than it reports: bytes=" + bytes.length, e);
+            throw new IllegalStateException(
+                    "the message size differs from the size that it reports: bytes=" + bytes.length, e);
         }
         return bytes;
     }

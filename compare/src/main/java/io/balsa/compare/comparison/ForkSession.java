@@ -125,7 +125,7 @@ final class ForkSession {
         }
         if (block == 0 && failures == run) {
             throw new IOException("no fork of the first block succeeded: failed=" + failures
-                    + "; see the failures above, which more blocks would not avoid");
+                    + "; see the failures above; more blocks would fail in the same way");
         }
     }
 

@@ -91,7 +91,7 @@ public final class Judgement {
                 MeasuredWay.difference(
                                 measured(forks, key, begun.armA().name()),
                                 measured(forks, key, begun.armB().name()))
-                        .ifPresent(difference -> problems.add("measured in another way than in the "
+                        .ifPresent(difference -> problems.add("measured differently than in the "
                                 + begun.armA().label() + ": benchmark=" + key + ", " + difference
                                 + "; save the baseline again, or use its settings"));
             }

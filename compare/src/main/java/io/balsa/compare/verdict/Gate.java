@@ -98,8 +98,8 @@ public final class Gate {
                         isFaster ? Outcome.EQUIVALENT : Outcome.INCONCLUSIVE,
                         String.format(
                                 Locale.ROOT,
-                                "%s on its own, but one of %d benchmarks can look like this by chance: p after Holm's"
-                                        + " adjustment %.3f",
+                                "%s if judged alone, but among %d benchmarks this"
+                                        + " result can occur by chance: p after Holm's" + " adjustment %.3f",
                                 verdict.outcome(),
                                 size,
                                 adjusted))

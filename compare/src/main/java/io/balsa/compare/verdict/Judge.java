@@ -44,7 +44,7 @@ public final class Judge {
                 .doubted(Stability.defects(pairs, question.margin()));
         final List<String> remarks = Stability.remarks(pairs.logRatios(metric), armA, armB);
         if (hadTwoSpeeds) {
-            remarks.add("the machine ran at two speeds, but both forks of a pair had the same one");
+            remarks.add("the machine ran at two speeds, but both forks of each pair ran at the same speed");
         } else {
             remarks.addAll(0, Stability.groups(armA, armB, metric, question.margin()));
         }
@@ -130,7 +130,8 @@ public final class Judge {
         if (contradicts) {
             return verdict.overruled(
                     Outcome.INCONCLUSIVE,
-                    "by " + metric + " " + outcome + ", by " + metric.twin() + " " + other + ": " + twin);
+                    "the metrics disagree: by " + metric + " " + outcome + ", by " + metric.twin() + " " + other + ": "
+                            + twin);
         }
         return verdict;
     }

@@ -47,8 +47,8 @@ final class Stability {
     private static List<String> defects(final Estimate trend, final double margin) {
         return trend.certain() <= margin
                 ? List.of()
-                : List.of("B changed by " + Percent.signed(trend.effect())
-                        + " against A during the measurement; warm up longer");
+                : List.of("the difference between B and A changed by " + Percent.signed(trend.effect())
+                        + " during the measurement; warm up longer");
     }
 
     /** Returns the change from the first to the second half of a fork's measured iterations, as a logarithm. */
@@ -83,7 +83,7 @@ final class Stability {
         final List<String> remarks = new ArrayList<>();
         final int outliers = Outliers.count(values);
         if (outliers > 0) {
-            remarks.add("outliers by Tukey's fences: " + outliers + " of " + values.length + "; they were kept");
+            remarks.add("outliers by Tukey's fences: " + outliers + " of " + values.length + "; they were not removed");
         }
         final double[] pressure = iterations(armA, armB)
                 .flatMap(iteration -> Stream.ofNullable(iteration.cpuPressure()))

@@ -69,7 +69,7 @@ class JudgementTest {
                 .toList();
 
         assertThat(judged(Kind.BASELINE, 8, forks).problems())
-                .containsExactly("measured in another way than in the baseline master: benchmark=Log.append, then=0+1"
+                .containsExactly("measured differently than in the baseline master: benchmark=Log.append, then=0+1"
                         + " iterations of 500 ms, now=0+1 iterations of 100 ms; save the baseline again, or use"
                         + " its settings");
         assertThat(judged(Kind.BASELINE, 8, old).problems()).isEmpty();

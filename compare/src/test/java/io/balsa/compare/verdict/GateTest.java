@@ -37,8 +37,8 @@ class GateTest {
         assertThat(judged.get(1).morePairs()).isEqualTo(20);
         assertThat(judged.get(1).reasons())
                 .containsExactly(
-                        "REGRESSED on its own, but one of 4 benchmarks can look like this by chance: p after Holm's"
-                                + " adjustment 0.090",
+                        "REGRESSED if judged alone, but among 4 benchmarks this"
+                                + " result can occur by chance: p after Holm's" + " adjustment 0.090",
                         "as is");
     }
 

@@ -86,7 +86,8 @@ class JudgeTest {
 
         assertThat(verdict.outcome()).isEqualTo(UNSTABLE);
         assertThat(verdict.reasons().get(0))
-                .matches("B changed by -\\d+\\.\\d% against A during the measurement; warm up longer");
+                .matches(
+                        "the difference between B and A changed by -\\d+\\.\\d% during the measurement; warm up longer");
     }
 
     @Test
@@ -147,7 +148,8 @@ class JudgeTest {
 
         assertThat(verdict.metric()).isEqualTo(Metric.PROCESSOR_TIME);
         assertThat(verdict.outcome()).isEqualTo(INCONCLUSIVE);
-        assertThat(verdict.reasons().get(0)).startsWith("by processor time EQUIVALENT, by wall time REGRESSED");
+        assertThat(verdict.reasons().get(0))
+                .startsWith("the metrics disagree: by processor time EQUIVALENT, by wall time REGRESSED");
         assertThat(verdict.reasons()).noneMatch(reason -> reason.contains("more forks"));
     }
 

@@ -50,7 +50,7 @@ class SharedSpeedTest {
 
         assertThat(verdict.outcome()).isEqualTo(Outcome.EQUIVALENT);
         assertThat(verdict.reasons())
-                .contains("the machine ran at two speeds, but both forks of a pair had the same one")
+                .contains("the machine ran at two speeds, but both forks of each pair ran at the same speed")
                 .noneMatch(reason -> reason.contains("two groups"));
     }
 

@@ -343,7 +343,7 @@ public final class Membership {
     private void check() {
         require(members.length <= MAX_MEMBERS, "too many members: count=" + members.length + ", max=" + MAX_MEMBERS);
         require(voters.length > 0 || !isJoint(), "a joint membership needs voters in both halves");
-        require(isJoint() || !autoLeave, "only a joint membership can be left by itself");
+        require(isJoint() || !autoLeave, "autoLeave requires a joint membership");
         for (final int id : learners) {
             require(!isVoter(id), "a learner cannot be a voter: nodeId=" + id);
         }
@@ -356,7 +356,7 @@ public final class Membership {
         }
         require(
                 storesPayload(voters, witnesses) && storesPayload(outgoingVoters, witnesses),
-                "a majority could be witnesses alone");
+                "a majority could consist only of witnesses");
     }
 
     private void require(final boolean holds, final String message) {

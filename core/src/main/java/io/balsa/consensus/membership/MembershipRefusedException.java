@@ -17,9 +17,9 @@ public final class MembershipRefusedException extends RuntimeException {
         /** The change would leave a joint membership, but the membership is not joint. */
         NOT_JOINT("can't leave a non-joint config"),
         /** The log of a witness has no payloads. So a voter cannot become a witness, and a witness cannot become another kind of member. */
-        WITNESS("a witness and another member can't become each other"),
+        WITNESS("a member can't change between witness and full node"),
         /** A majority could consist of witnesses, so entries could be committed although no node stores their payloads. */
-        TOO_MANY_WITNESSES("a majority could be witnesses alone"),
+        TOO_MANY_WITNESSES("a majority could consist only of witnesses"),
         /** There would be more members than {@link Membership#MAX_MEMBERS}. */
         TOO_MANY_MEMBERS("more than " + Membership.MAX_MEMBERS + " members");
 

@@ -133,15 +133,16 @@ public final class BackupProgram {
     }
 
     @Command(
-            description =
-                    "Back up the key-value store from the data directories of its nodes, when a majority of them is"
-                            + " lost, or to undo a mistake. The directories are not changed. Name all that are left:"
-                            + " their logs are joined. Lists what may be lost, and asks before it writes the backup.")
+            description = "Back up the key-value store from the data directories of its nodes. Use this"
+                    + " after losing a majority of the nodes, or to undo a mistake. The directories are"
+                    + " not changed. Name all remaining directories: their logs are merged. Lists what"
+                    + " may be lost, and asks before it writes the backup.")
     int recover(
             @Parameters(
                             paramLabel = "DIR",
                             arity = "1..*",
-                            description = "Data directory of a node. It contains node.id, as data/cluster/node-1/data.")
+                            description =
+                                    "Data directory of a node. It contains node.id. Example: data/cluster/node-1/data.")
                     final List<Path> directories,
             @Option(
                             names = "--to",
@@ -168,7 +169,7 @@ public final class BackupProgram {
                             defaultValue = "20",
                             description = "List at most this many of the entries that are left out; default: 20.")
                     final long limit,
-            @Option(names = "--yes", description = "Accept the losses without a question, for scripts.")
+            @Option(names = "--yes", description = "Accept the losses without asking. Use this in scripts.")
                     final boolean isConfirmed) {
         requireIndex("--until-index", lastIndex);
         if (limit < 0) {
@@ -207,7 +208,7 @@ public final class BackupProgram {
     }
 
     @Command(
-            description = "Check all of a backup or an archive, and describe it. For an archive, lists the times that"
+            description = "Check a whole backup or archive, and describe it. For an archive, lists the times that"
                     + " it covers; a gap between them counts as damage.")
     int verify(@Parameters(paramLabel = "FILE|ARCHIVE", description = SOURCE) final Path source) {
         if (!Files.isDirectory(source)) {

@@ -44,8 +44,8 @@ record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out
         out.println(
                 value.isEmpty()
                         ? "no node is preferred"
-                        : "preferred leaders: " + value
-                                + "; the first one that runs and has caught up leads within seconds");
+                        : "preferred leaders: " + value + "; the first of them that is running and has caught"
+                                + " up becomes leader within seconds");
         if (!running.isEmpty()) {
             reportOtherMembers(cluster, members.survey(), value);
         }

@@ -203,15 +203,17 @@ public final class ClusterProgram {
                             paramLabel = "ADDRESSES",
                             description = ADDRESSES + " Include the new node's address.")
                     final @Nullable String addresses,
-            @Option(names = "--witness", description = WITNESS + " Not with --at: a running node has its kind.")
+            @Option(
+                            names = "--witness",
+                            description = WITNESS + " Not allowed with --at: start that node with witness=1 instead.")
                     final boolean isWitness) {
         if (isWitness && addresses != null) {
             throw new IllegalArgumentException(
                     "--witness is only for a new node on this machine; start the node with witness=1, and omit the option");
         }
         if ((nodeId == null) != (addresses == null)) {
-            throw new IllegalArgumentException(
-                    "which node? write: add, for a new node on this machine, or: add I --at HOST:PORT,HOST:PORT");
+            throw new IllegalArgumentException("give both the node id and --at, or neither; for a running"
+                    + " node, write: add I --at HOST:PORT,HOST:PORT");
         }
         if (nodeId != null) {
             members(addresses).add(nodeId);
@@ -249,7 +251,9 @@ public final class ClusterProgram {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "Require that each write is stored in two zones, or lift this rule while a zone is away.")
+    @Command(
+            description =
+                    "Require that each write is stored in two zones, or lift this rule while a zone is unreachable.")
     int zones(
             @Parameters(paramLabel = "require|lift", description = "To require it, each node needs the setting zone.")
                     final String verb,

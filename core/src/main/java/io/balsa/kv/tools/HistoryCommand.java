@@ -43,13 +43,13 @@ final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = "--keep-revisions",
             paramLabel = "N",
-            description = "Keep about this many revisions from now on. Limits that are not given are removed.")
+            description = "Keep about this many revisions from now on. This replaces all earlier limits.")
     private @Nullable Long keptRevisions;
 
     @Option(
             names = "--keep-seconds",
             paramLabel = "SECONDS",
-            description = "Keep changes for about this time from now on. Limits that are not given are removed.")
+            description = "Keep changes for about this long from now on. This replaces all earlier limits.")
     private @Nullable Integer keptSeconds;
 
     @Option(

@@ -53,7 +53,7 @@ final class JoinCommand implements Callable<Integer> {
             names = {"--seed", "--at"},
             required = true,
             paramLabel = "ADDRESSES",
-            description = "Client address of any member, as HOST:PORT; more are separated by commas.")
+            description = "Client address of any member, as HOST:PORT; separate several addresses with commas.")
     private String seeds = "";
 
     @Option(
@@ -212,7 +212,7 @@ final class JoinCommand implements Callable<Integer> {
         }
         for (final String key : further.keySet()) {
             if (OTHERS_KEYS.contains(key)) {
-                throw new IllegalArgumentException("the cluster or the folder decides this setting: --set " + key
+                throw new IllegalArgumentException("join chooses this setting itself: --set " + key
                         + "; use --node-id for the id, and --dir for the place of the data");
             }
         }
@@ -344,7 +344,7 @@ final class JoinCommand implements Callable<Integer> {
         } catch (final IOException e) {
             throw new ClusterException(
                     "the new node could not be reached: advertise=" + advertised.address() + ", bind=" + bound.address()
-                            + ", cause=" + e + "; name an address that leads to this machine, also from here",
+                            + ", cause=" + e + "; name an address of this machine that it can also reach itself",
                     e);
         }
     }

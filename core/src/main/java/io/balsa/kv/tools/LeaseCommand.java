@@ -57,7 +57,7 @@ final class LeaseCommand implements Callable<Integer> {
                 "OK revision=" + client.transact(KvTxn.create().then(put)).revision()));
     }
 
-    @Command(description = "Let the time of a lease start again.")
+    @Command(description = "Renew a lease: its time to live starts again.")
     int renew(@Parameters(paramLabel = "ID") final long id) {
         return store.with(client -> {
             if (!client.renewLease(id)) {

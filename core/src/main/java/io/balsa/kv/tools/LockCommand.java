@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "lock",
         description =
-                "Run a program while no other holder of the lock runs. The exit code is that of the program. The"
+                "Acquire a lock, and run a program while holding it. The exit code is that of the program. The"
                         + " variable BALSA_TOKEN is higher for each later holder, and BALSA_LOCK is its key. If the lock is lost, or if this command is stopped, the program gets SIGTERM.")
 final class LockCommand implements Callable<Integer> {
     private static final long LOOK_MS = 50;

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
-            "DIR is the data directory of one node. It contains node.id, as data/cluster/node-1/data does.",
+            "DIR is the data directory of one node. It contains node.id. Example: data/cluster/node-1/data.",
             "dump and who also read an archive: the archive.dir of a node, or the folder of one node in it.",
             "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments, 3 success, but the output was lost"
         })
@@ -173,10 +173,10 @@ public final class LogProgram {
     }
 
     @Command(
-            description =
-                    "Remove damaged entries, and those behind them, from the log of a stopped node, unless the newest"
-                            + " snapshot contains them. They are kept in a separate folder. After its start, the node gets"
-                            + " missing entries from the other nodes, and does not vote until it has them.")
+            description = "Remove damaged entries from the log of a stopped node. Later entries are"
+                    + " removed too, unless the newest snapshot covers the damage. Removed data is"
+                    + " saved in a separate folder. After its start, the node gets"
+                    + " missing entries from the other nodes, and does not vote until it has them.")
     int repair(
             @Parameters(paramLabel = "DIR", description = "The node's data directory.") final Path directory,
             @Option(names = "--dry-run", description = "Show what a repair would do, and change nothing.")
@@ -224,7 +224,7 @@ public final class LogProgram {
         }
         return "it gets the missing entries from the other nodes, and does not vote until it has "
                 + (outcome.mustCatchUpTo() == 0
-                        ? "every entry that they know it had"
+                        ? "every entry that it had before, according to those nodes"
                         : "index " + outcome.mustCatchUpTo() + " again")
                 + "; if the nodes whose logs needed no repair are not a majority of all members, no leader can be"
                 + " elected: restore a backup";

@@ -96,11 +96,12 @@ final class LossList {
         }
         if (backup.highestIndex() > backup.lastIndex()) {
             lines.add("  " + range(backup.lastIndex(), backup.highestIndex())
-                    + ": the cluster has had them, but these directories lack some or all; if another directory still"
+                    + ": these entries existed, but some or all are missing from"
+                    + " these directories; if another directory still"
                     + " exists, name it, too");
         }
         if (backup.nodes().stream().anyMatch(node -> node.isWitness() && node.lastTerm() > backup.lastTerm())) {
-            lines.add("  all of the terms after " + backup.lastTerm()
+            lines.add("  all entries of terms after " + backup.lastTerm()
                     + ": only a witness knows of them; they may have replaced the last entries of this backup");
         }
         lines.add(

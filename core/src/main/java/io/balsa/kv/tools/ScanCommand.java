@@ -30,7 +30,7 @@ final class ScanCommand implements Callable<Integer> {
     @Option(names = "--keys", description = "Print only the keys.")
     private boolean keysOnly;
 
-    @Option(names = "--count", description = "Print only the number of the keys, whatever the limit is.")
+    @Option(names = "--count", description = "Print only the number of keys. This ignores --limit.")
     private boolean countOnly;
 
     @Option(

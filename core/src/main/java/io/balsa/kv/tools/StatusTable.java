@@ -108,7 +108,9 @@ final class StatusTable {
         return nodes.size() > 1
                 ? List.of("", rule)
                 : List.of(
-                        "", rule, "No second zone answers. Writes stop until it is back, or until: cluster zones lift");
+                        "",
+                        rule,
+                        "No second zone answers. Writes stop until it is back, or until you run: cluster zones lift");
     }
 
     /** Returns a warning if the states of the nodes differ. */
@@ -164,9 +166,8 @@ final class StatusTable {
         if (newest > inForce && hasLeader && !holding.isEmpty()) {
             return List.of(
                     "",
-                    "Version " + newest
-                            + " of commands is not active yet. These nodes are down, run an older release, or are"
-                            + " held by max.command.version or peer.version: nodes=" + holding);
+                    "Version " + newest + " of commands is not active yet. These nodes are down, run an older release,"
+                            + " or are limited by max.command.version or peer.version: nodes=" + holding);
         }
         return List.of();
     }

@@ -40,7 +40,7 @@ final class TxnWords {
             final KvCompare condition = condition(verb);
             if (condition != null && areConditionsOver) {
                 throw new IllegalArgumentException("a condition follows an operation or else: " + verb
-                        + "; write all conditions first, because they decide about the whole transaction");
+                        + "; write all conditions first, because they apply to the whole transaction");
             }
             areConditionsOver = condition == null;
             if (condition != null) {

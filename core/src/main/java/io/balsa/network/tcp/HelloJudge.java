@@ -110,8 +110,8 @@ final class HelloJudge {
             return misdirected;
         }
         if (!handshake.versions().contain(ProtocolVersions.ANNOUNCEMENTS)) {
-            return "nodeId=" + from.targetId() + " accepts no address of nodeId=" + from.nodeId() + ": versions="
-                    + handshake.versions() + "; start it without peer.version, or write the address into its members";
+            return "nodeId=" + from.targetId() + " rejects an address of nodeId=" + from.nodeId() + ": versions="
+                    + handshake.versions() + "; start it without peer.version, or add the address to its member list";
         }
         return NodeCertificate.mismatch(channel, from.clusterId(), from.nodeId());
     }

@@ -273,7 +273,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
             shutDown();
             phase = Phase.FAILED;
         } else {
-            fail("closed during the handshake; does the peer require TLS, see tls.mode?");
+            fail("closed during the handshake; the peer may require TLS, so check tls.mode");
         }
     }
 

@@ -291,7 +291,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     private SnapshotPublisher publisher() {
         final SnapshotPublisher present = peers;
         if (present == null) {
-            throw new IllegalStateException("connect comes first");
+            throw new IllegalStateException("connect must be called first");
         }
         return present;
     }

@@ -86,7 +86,7 @@ class MembershipTest {
         assertRefused("voter=0, min=1", new int[] {0}, NONE, NONE, NONE, false);
         assertRefused("learner=1", one, NONE, new int[] {2, 1, 1}, NONE, false);
         assertRefused("needs voters in both halves", NONE, one, NONE, NONE, false);
-        assertRefused("left by itself", one, NONE, NONE, NONE, true);
+        assertRefused("autoLeave requires a joint membership", one, NONE, NONE, NONE, true);
         assertRefused("nodeId=1", one, NONE, one, NONE, false);
         assertRefused("nodeId=2", one, two, two, NONE, false);
         assertRefused("nodeId=2", one, one, NONE, two, false);

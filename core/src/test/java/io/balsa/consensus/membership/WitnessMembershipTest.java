@@ -42,7 +42,7 @@ class WitnessMembershipTest {
         assertThatThrownBy(() -> all.withWitnesses(
                         IntStream.rangeClosed(1, mostWitnesses + 1).toArray()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("a majority could be witnesses alone");
+                .hasMessageStartingWith("a majority could consist only of witnesses");
         assertThat(mostWitnesses).isLessThan(voters / 2 + 1);
     }
 
@@ -54,7 +54,7 @@ class WitnessMembershipTest {
         final Membership joint = Membership.of(new int[] {1, 2, 3}, new int[] {3, 4}, NONE, NONE, false);
 
         assertThat(joint.withWitnesses(3).witnesses()).containsExactly(3);
-        assertThatThrownBy(() -> joint.withWitnesses(3, 4)).hasMessageStartingWith("a majority could be");
+        assertThatThrownBy(() -> joint.withWitnesses(3, 4)).hasMessageStartingWith("a majority could consist");
     }
 
     @Test

@@ -70,8 +70,8 @@ class CommandLineTest {
                 "get a --at [::1]:1:2      | write only the host and the client port",
                 "lead 0 --at localhost:1   | not a node id: nodeId=0; ids begin at 1",
                 "remove                    | Missing required parameter: 'I'",
-                "add 4                     | which node? write: add",
-                "add --at localhost:1      | which node? write: add",
+                "add 4                     | give both the node id and --at, or neither",
+                "add --at localhost:1      | give both the node id and --at, or neither",
                 "scan --limit -1           | not a limit: --limit=-1",
                 "scan --limit x            | 'x' is not an int",
             })
@@ -136,7 +136,7 @@ class CommandLineTest {
             assertThat(cluster(line + " --at 127.0.0.1:" + server.getLocalPort()))
                     .isEqualTo(1);
 
-            assertThat(errors.toString()).contains("closed without a greeting", "the port for other nodes");
+            assertThat(errors.toString()).contains("closed without any message", "the peer port");
         }
     }
 

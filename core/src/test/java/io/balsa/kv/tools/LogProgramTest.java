@@ -291,7 +291,7 @@ class LogProgramTest {
                 .contains("missing, expected=" + log.resolve("marker"));
         assertThat(printed(0, "repair"))
                 .contains("repaired: file=" + log.resolve("marker"))
-                .contains("does not vote until it has every entry that they know it had");
+                .contains("does not vote until it has every entry that it had before, according to those nodes");
 
         Files.move(log, folder.resolve("elsewhere"));
 

@@ -70,7 +70,7 @@ class StoreCommandsTest {
             assertThat(run("get", "mine")).startsWith("1 ");
 
             assertThat(run("users", "enable"))
-                    .startsWith("1 cluster users enable: no user could change the rights any more")
+                    .startsWith("1 cluster users enable: this would leave no user who can change the rights")
                     .hasLineCount(1);
             assertThat(run("users", "put", "admin", "--password", "", "--role", "root"))
                     .startsWith("2 cluster users put: the password is empty");
@@ -372,9 +372,9 @@ class StoreCommandsTest {
             assertThat(run("users", "put", "admin", "--password", "new", "--user", "admin:old"))
                     .startsWith("0 OK");
             assertThat(run("users", "put", "admin", "--password", "new", "--no-roles", "--user", "admin:new"))
-                    .startsWith("1 cluster users put: no user could change the rights any more");
+                    .startsWith("1 cluster users put: this would leave no user who can change the rights");
             assertThat(run("users", "delete", "admin", "--user", "admin:new"))
-                    .startsWith("1 cluster users delete: no user could change the rights any more");
+                    .startsWith("1 cluster users delete: this would leave no user who can change the rights");
             assertThat(run("users", "put", "eve", "--no-password", "--user", "admin:new"))
                     .startsWith("0 OK");
             assertThat(run("users", "--user", "admin:new")).contains("user admin  roles [root]", "user eve");

@@ -158,7 +158,7 @@ class TlsClusterTest {
         restart(2, authority.node(TlsMode.REQUIRED, CLUSTER_ID, 2));
 
         Spin.until(() -> !log.linesWith("tls.mode of this node is OFF").isEmpty()
-                && !log.linesWith("is TLS off on the other side").isEmpty());
+                && !log.linesWith("TLS may be off on the other side").isEmpty());
 
         assertThat(log.linesWith("rejected a connection")).hasSize(1);
         assertThat(log.linesWith("cannot connect")).hasSize(1);

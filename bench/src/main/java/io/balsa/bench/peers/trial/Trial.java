@@ -169,7 +169,7 @@ public final class Trial {
                                     figures.load().killsLeader() ? "leader killed" : "all nodes started again",
                                     latency.maxNs() / NS_PER_MS);
         }
-        return "%s: %,.0f/s, %s%.1f us of the nodes' processors per command%s"
+        return "%s: %,.0f/s, %s%.1f us of node CPU time per command%s"
                 .formatted(
                         figures.load().words(),
                         figures.commandsPerSecond(),

@@ -42,7 +42,7 @@ final class PeersBanner {
         if (all == 0) {
             return "There is nothing to compare: no figures exist for Balsa, or for any other system.";
         }
-        return "Of %d comparisons Balsa is ahead in %d, a peer in %d; %d are open, because the rounds disagree or a load failed."
+        return "Of %d comparisons Balsa is ahead in %d, a peer in %d; %d are undecided, because the rounds disagree or a load failed."
                 .formatted(
                         all,
                         counts.getOrDefault(Advantage.Side.BALSA, 0),

@@ -26,7 +26,7 @@ public final class TuningConsole {
         return tuning.promoted()
                 ? "better: " + tuning.winner() + " is written to " + tuning.written()
                         + "; try it: scripts/bench --profile " + tuning.name()
-                : "profile " + tuning.from()
-                        + " stands: no other settings were clearly better; a longer search finds smaller differences";
+                : "profile " + tuning.from() + " remains the best: no other settings were clearly better;"
+                        + " a longer search finds smaller differences";
     }
 }

@@ -33,7 +33,7 @@ class PeersPageTest {
         final String banner = page.substring(page.indexOf("class=\"result"), page.indexOf("</section>"));
 
         assertThat(banner)
-                .contains("Of 14 comparisons Balsa is ahead in 7, a peer in 4; 3 are open")
+                .contains("Of 14 comparisons Balsa is ahead in 7, a peer in 4; 3 are undecided")
                 .contains("Faster 2 is ahead: commands/s, 256 outstanding (0.50×)")
                 .doesNotContain("Slower");
     }

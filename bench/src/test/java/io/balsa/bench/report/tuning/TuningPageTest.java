@@ -124,7 +124,8 @@ class TuningPageTest {
         assertThat(html)
                 .contains("■ STANDS", "There was no winner to confirm.", "no winner")
                 .doesNotContain("≠ ");
-        assertThat(TuningConsole.render(stands.read())).contains("profile default stands", "Race, against default");
+        assertThat(TuningConsole.render(stands.read()))
+                .contains("profile default remains the best", "Race, against default");
     }
 
     @Test

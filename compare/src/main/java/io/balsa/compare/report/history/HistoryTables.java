@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Formats histories as tables and text. */
 public final class HistoryTables {
     /** Text if there are no changes. */
-    static final String NO_CHANGE = "None: no commit changed a figure for certain.";
+    static final String NO_CHANGE = "None: no commit clearly changed a figure.";
 
     private static final String NONE = "-";
 
@@ -114,8 +114,8 @@ public final class HistoryTables {
     static String level(final MetricHistory history, final Change change) {
         return effect(change) + ", "
                 + (change.isWorse(history.key().better()) ? "worse" : "better")
-                + (change.rangeStart() == null ? "" : ", by one of several commits; bisect them to find it")
-                + (change.isOfCommit() ? "" : ", by the code or the machine; compare the commits to find out");
+                + (change.rangeStart() == null ? "" : ", caused by one of several commits; bisect them to find it")
+                + (change.isOfCommit() ? "" : ", caused by the code or the machine; compare the commits to find out");
     }
 
     /** Returns the size of a change in percent. If one value is 0 or far smaller than the other, returns their difference instead. */

@@ -79,8 +79,8 @@ class ComparisonTextTest {
         assertThat(elements("skipped"))
                 .hasSize(Integer.parseInt(suite.getAttribute("skipped")))
                 .extracting(skipped -> skipped.getAttribute("message"))
-                .anyMatch(
-                        message -> message.matches("UNSTABLE: B changed by .* during the measurement; warm up longer"))
+                .anyMatch(message -> message.matches("UNSTABLE: the difference between B and A changed by .*"
+                        + " during the measurement; warm up longer"))
                 .anyMatch(message -> message.startsWith("INCONCLUSIVE: "));
         assertThat(elements("error"))
                 .singleElement()

@@ -48,7 +48,7 @@ class HistoryTablesTest {
         final MetricHistory history = of(SampleHistory.TIME);
 
         assertThat(HistoryTables.level(history, new Change(3, 100, 80, false)))
-                .isEqualTo("-20.0%, better, by the code or the machine; compare the commits to find out");
+                .isEqualTo("-20.0%, better, caused by the code or the machine; compare the commits to find out");
     }
 
     @Test
@@ -71,7 +71,7 @@ class HistoryTablesTest {
     @Test
     void shouldSaySoWhenNoMetricChanged() {
         assertThat(HistoryTables.changesInWords(List.of(of(SampleHistory.THROUGHPUT))))
-                .isEqualTo("Changes of level\n  None: no commit changed a figure for certain.\n");
+                .isEqualTo("Changes of level\n  None: no commit clearly changed a figure.\n");
     }
 
     @Test
