@@ -50,8 +50,8 @@ final class EntryCopier implements AutoCloseable {
      * @return false if the log no longer has the next entry, or if the node is still behind its archive
      */
     boolean copy() throws IOException {
-        // Read the three values in this order. Then all entries that were committed at newCurrentMs are at or before
-        // appliedIndex. And all entries up to appliedIndex were committed before nowMs.
+        // Read the three values in this order. The applied index then covers every entry that was committed before
+        // the first time. And every entry that it covers was committed before the second time.
         final long newCurrentMs = node.currentMs();
         final long appliedIndex = node.appliedIndex();
         final long nowMs = node.timeMs();

@@ -97,7 +97,7 @@ public final class ArchiveBackup {
         return replay(part, stateMachines, part.span().lastIndex(), timeMs);
     }
 
-    /** Restores the state after the entry with an index. */
+    /** Restores the state after the entry with the given index. */
     public ReplayedState atIndex(final Supplier<? extends StateMachine> stateMachines, final long index) {
         final Part part = find("index=" + index, span -> span.firstIndex() <= index && index <= span.lastIndex());
         return replay(part, stateMachines, index, NO_LIMIT);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Nodes of the first release ignore both parts, and use their own limit. So a limit may take effect immediately only if all members
- * support it. A {@link #conditional} limit takes effect only if the log already has a limit.
+ * support it. A {@link #conditional} limit takes effect only if an earlier entry has set a limit for responses.
  *
  * <p>Threading: stateless.
  */
@@ -68,7 +68,7 @@ public final class SessionOpenPayload {
                         header.offset() + blockEnd + 1, Math.min(length, payloadLength - blockEnd - 1));
     }
 
-    /** Returns the value for a limit that takes effect only if the log already has a limit. */
+    /** Returns the value for a limit that takes effect only if an earlier entry has set a limit for responses. */
     public static int conditional(final int maxResponseBytes) {
         return -maxResponseBytes;
     }

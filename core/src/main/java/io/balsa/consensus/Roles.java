@@ -113,8 +113,8 @@ final class Roles {
 
     /**
      * Returns whether a lease that this node has confirmed may still be valid (dissertation, 6.4.1). The node counts from the last message
-     * of a leader, even if it has a newer term by now. The old leader may not know the newer term yet, and may still answer reads. After a
-     * restart, the node may also have confirmed a lease that it has forgotten.
+     * of a leader, even if it has a newer term by now. The old leader may not know the newer term yet, and may still answer reads. A node
+     * that has just started may have confirmed a lease before it stopped.
      */
     private boolean keepsLease() {
         final RaftConfig config = state.config();

@@ -7,7 +7,7 @@
  * <p>Only this package knows the differences between file systems. For example, a file can have several names, and some file systems need
  * free space to overwrite existing bytes.
  *
- * <p>This package also defines what all files of a data directory have in common. These are the node that owns them
+ * <p>This package also defines what all files of a data directory have in common: the node that owns them
  * ({@link io.balsa.disk.StorageIdentity}), their format version ({@link io.balsa.disk.StorageFormat}), and the errors for files that cannot
  * be used ({@link io.balsa.disk.StorageException}, {@link io.balsa.disk.Damage}).
  *

@@ -67,7 +67,7 @@ public final class KvClient implements AutoCloseable {
         return open(ClientConfig.of(members));
     }
 
-    /** Creates a client and does not wait for a leader, as {@link BalsaClient#open} does. */
+    /** Creates a client without waiting for a leader; see {@link BalsaClient#open}. */
     public static KvClient open(final ClientConfig config) {
         return over(BalsaClient.open(config));
     }

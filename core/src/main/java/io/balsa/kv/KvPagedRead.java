@@ -52,7 +52,7 @@ public final class KvPagedRead {
         this(read, first, revision, 0);
     }
 
-    /** Continues the result of an operation in a transaction. The read sees the first {@code changeCount} changes of the transaction. */
+    /** Reads the remaining records of an operation in a transaction. It sees the first {@code changeCount} changes of the transaction. */
     KvPagedRead(final KvRead read, final KvRecords first, final long revision, final long changeCount) {
         this.read = read;
         this.changeCount = changeCount;

@@ -99,7 +99,7 @@ public final class LogSyncAgent implements Agent {
 
     /** Wakes a sleeping thread of the agent if a request is not covered by any sync yet. Consensus thread. */
     public void wake() {
-        // If no sync is running, the first thread has not fallen asleep yet, and checks for requests before it does.
+        // The first thread may be awake without a running sync. It then finds the request before it sleeps.
         if (isDue() && !firstIdle.wake() && syncStartNs != 0) {
             secondIdle.wake();
         }

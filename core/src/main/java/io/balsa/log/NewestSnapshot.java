@@ -63,7 +63,7 @@ public record NewestSnapshot(long index, long term) {
 
     /**
      * Removes all segments except the last one, to free space. First removes the entries from the snapshot's index on. Otherwise the
-     * remaining log could begin after the snapshot, and could then no longer be replaced.
+     * remaining log could begin after the snapshot. After a crash, {@link #join} would reject that gap.
      */
     private void dropSegments(final SegmentedLog log) {
         dropFrom(Math.max(index, log.firstIndex()), log);

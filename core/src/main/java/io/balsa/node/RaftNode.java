@@ -317,8 +317,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * Closes the node. Open requests of {@link #submit} and {@link #query} fail. If the node is the leader, it first transfers leadership.
      * It then stops the agents, makes the log durable, and closes ports and files. Further calls have no effect.
      *
-     * <p>The method returns after all this is done. But it returns at once on one of the node's own threads, because that thread must end
-     * first. This can happen in the state machine, or in a callback of a future. Use {@link #awaitStop} to wait in this case.
+     * <p>The method returns after all this is done. If one of the node's own threads calls it, it returns at once, because a thread cannot wait
+     * for its own end. This can happen in the state machine, or in a callback of a future. Use {@link #awaitStop} to wait in this case.
      *
      * <p>The method waits for the current call of the state machine and the current sync, even if they take long. If the caller is
      * interrupted, it still waits, and its thread stays interrupted.

@@ -44,7 +44,7 @@ public final class TlsRecord {
 
     /**
      * Returns whether the first two bytes of a connection begin a TLS handshake. In a plain connection, these bytes are the length of the
-     * first message. Read as a length, the bytes of a handshake give 790, and the first plain message is always shorter than that.
+     * first message. The bytes of a handshake would mean a length of 790. The first plain message is always shorter.
      *
      * @param first the two bytes as a big-endian number
      */

@@ -93,7 +93,7 @@ public final class Simulated<C, Q, R> {
                 new Simulated<>(new Service<>(machines, null, codecs, false, commands, null, null), USUAL_RUNS);
     }
 
-    /** A cluster that has no commands yet. */
+    /** The step of the builder that sets the commands of the simulated clients. */
     @FunctionalInterface
     public interface Commands<C, Q, R> {
         /**

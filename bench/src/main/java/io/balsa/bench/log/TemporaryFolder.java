@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A temporary directory on the disk that benchmarks measure, {@code -Djava.io.tmpdir}. The owner deletes the directory. If the JVM is
+ * A temporary directory below {@code java.io.tmpdir}, which selects the disk to measure. The owner deletes the directory. If the JVM is
  * interrupted, a shutdown hook deletes it.
  *
  * <p>Threading: one owner.

@@ -42,7 +42,7 @@ public final class TuneRun {
      * @param from the profile to improve
      * @param name name of the profile to write
      * @param minutes approximate duration of the search
-     * @param seed seed of all random orders
+     * @param seed seed that determines the random order of the trials
      * @param profiles directory of the profiles
      */
     public record TuneRequest(

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  * @param id name of the search's directory
  * @param startedAt start time in UTC, ISO 8601
  * @param minutes requested duration
- * @param seed seed of all random orders
+ * @param seed seed that determines the random order of the trials
  * @param from the profile to improve
  * @param name name of the profile to write
  * @param load load of each trial
- * @param screenError standard error of an effect
+ * @param screenError standard error of a setting's measured effect in the first step of the search, the screen
  * @param screenMargin noise threshold of the screen: a larger effect counts as real
  * @param winner winner of the race; null if there was none
  * @param verdicts verdicts of the confirmation, starting with the verdict on the objective; empty without a winner

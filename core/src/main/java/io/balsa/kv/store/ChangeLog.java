@@ -167,7 +167,7 @@ final class ChangeLog {
         return page(oldest);
     }
 
-    /** Returns the length of all changes after the page {@link #forgotten}, with their large values, in bytes. */
+    /** Returns the bytes of all changes that follow the oldest forgotten page, including their large values. */
     long bytesAfterForgotten() {
         return keptBytes + forgottenBytes - forgotten().bytes;
     }

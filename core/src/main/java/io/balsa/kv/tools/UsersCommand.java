@@ -61,7 +61,7 @@ final class UsersCommand implements Callable<Integer> {
                             arity = "0..1",
                             interactive = true,
                             prompt = "Password: ",
-                            description = "Ask for the password, or give it here.")
+                            description = "The password. Without a value, the program asks for it.")
                     final char @Nullable [] password,
             @Option(
                             names = "--no-password",
