@@ -13,6 +13,9 @@ abstract class Request {
     @Nullable
     Request next;
 
+    /** The thread that waits until this request has a place in the {@link RequestQueue}, which owns this field. */
+    volatile @Nullable Thread waiter;
+
     /** Returns the read mode, or null if the request is a command. */
     abstract @Nullable ReadMode mode();
 

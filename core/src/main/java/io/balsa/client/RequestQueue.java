@@ -1,45 +1,66 @@
 package io.balsa.client;
 
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes requests from callers' threads to the client's thread. If the queue is full, callers wait in order of arrival. So deadlines never
- * decrease along the queue, and no caller is delayed by a later one.
+ * Passes requests from callers' threads to the client's thread, in order of arrival. If the queue is full, requests wait for a place in the
+ * same order, even those whose callers do not wait.
+ *
+ * <p>All requests have the same timeout, so this is also the order of their deadlines. The client relies on that: it watches only the
+ * deadline of the oldest request. A request that passed an earlier one would delay the end of that call by up to one timeout.
  *
  * <p>The requests themselves form linked lists, so the queue needs no memory of its own:
  *
  * <pre>
- *   arrived   newest -> ... -> oldest      the callers' threads add requests; the client's thread takes all
+ *   waiting   first  -> ... -> last        requests without a place; empty unless the queue is full
+ *   arrived   newest -> ... -> oldest      requests with a place; the client's thread takes all
  *   oldest    oldest -> ... -> newest      the same requests, in reverse order
  * </pre>
  *
- * <p>Threading: one thread at a time calls {@link #peek} and {@link #poll}; any thread calls the other methods.
+ * <p>Threading: one thread at a time calls {@link #peek} and {@link #poll}; any thread calls the other methods. Only the list of waiting
+ * requests needs a lock.
  */
 final class RequestQueue {
+    // These are constants because the first use of a lambda allocates. The queue must also work when the heap is full.
+    private static final IntUnaryOperator TAKE_IF_FREE = count -> count > 0 ? count - 1 : count;
+    private static final IntUnaryOperator FREE_UNLESS_AWAITED = count -> count < 0 ? count : count + 1;
+
     private final AtomicReference<@Nullable Request> arrived = new AtomicReference<>();
-    private final Places places;
+    /** Number of free places, or minus the number of waiting requests. A change from or to a negative value needs the lock. */
+    private final AtomicInteger freeCount;
+
+    private final Object waitingLock = new Object();
+    private @Nullable Request firstWaiting;
+    private @Nullable Request lastWaiting;
     private @Nullable Request oldest;
 
     /** Creates an empty queue with the given capacity. */
     RequestQueue(final int placeCount) {
-        places = new Places(placeCount);
+        freeCount = new AtomicInteger(placeCount);
     }
 
-    /** Adds a request, and waits for room if necessary. Returns false if the wait times out. */
+    /**
+     * Adds a request, and waits for room if necessary. Returns false if the wait times out; the request is then not in the queue.
+     *
+     * @throws InterruptedException if the thread is interrupted before the request has a place; the request is then not in the queue
+     */
     boolean offer(final Request request, final long waitNs) throws InterruptedException {
-        if (!places.tryAcquire(waitNs, TimeUnit.NANOSECONDS)) {
-            return false;
+        if (!Thread.currentThread().isInterrupted() && (offerAtOnce(request) || addAndWait(request, waitNs))) {
+            return true;
         }
-        push(request);
-        return true;
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return false;
     }
 
-    /** Adds a request if there is room and no other caller is waiting. */
+    /** Adds a request if there is room. */
     boolean offerAtOnce(final Request request) {
-        if (places.hasQueuedThreads() || !places.tryAcquire()) {
+        if (freeCount.getAndUpdate(TAKE_IF_FREE) <= 0) {
             return false;
         }
         push(request);
@@ -48,8 +69,9 @@ final class RequestQueue {
 
     /** Adds a request even if the queue is full. This is for threads that must not wait, such as the thread that empties the queue. */
     void add(final Request request) {
-        places.takeOne();
-        push(request);
+        if (!offerAtOnce(request)) {
+            addLast(request);
+        }
     }
 
     /** Returns the oldest request without removing it, or null if the queue is empty. */
@@ -68,9 +90,96 @@ final class RequestQueue {
         if (request != null) {
             oldest = request.next;
             request.next = null;
-            places.release();
+            freePlace();
         }
         return request;
+    }
+
+    private boolean addAndWait(final Request request, final long waitNs) {
+        final Thread caller = Thread.currentThread();
+        final long endNs = System.nanoTime() + waitNs;
+        request.waiter = caller;
+        addLast(request);
+        while (request.waiter != null) {
+            final long leftNs = endNs - System.nanoTime();
+            if (leftNs <= 0 || caller.isInterrupted()) {
+                return !withdraw(request);
+            }
+            LockSupport.parkNanos(this, leftNs);
+        }
+        return true;
+    }
+
+    /** Appends a request to the waiting ones, unless a place has just become free. */
+    private void addLast(final Request request) {
+        synchronized (waitingLock) {
+            if (freeCount.getAndDecrement() > 0) {
+                admit(request);
+                return;
+            }
+            request.next = null;
+            if (lastWaiting == null) {
+                firstWaiting = request;
+            } else {
+                lastWaiting.next = request;
+            }
+            lastWaiting = request;
+        }
+    }
+
+    private void freePlace() {
+        if (freeCount.getAndUpdate(FREE_UNLESS_AWAITED) < 0) {
+            admitFirstWaiting();
+        }
+    }
+
+    /** Gives a free place to the first waiting request. Its caller does not add it, because a later request could be faster. */
+    private void admitFirstWaiting() {
+        synchronized (waitingLock) {
+            final Request first = firstWaiting;
+            if (first != null) {
+                unlink(first);
+                admit(first);
+            }
+            freeCount.incrementAndGet();
+        }
+    }
+
+    /** Removes a request that still waits. Returns false if it already has a place. */
+    private boolean withdraw(final Request request) {
+        synchronized (waitingLock) {
+            if (request.waiter == null) {
+                return false;
+            }
+            unlink(request);
+            freeCount.incrementAndGet();
+            return true;
+        }
+    }
+
+    private void unlink(final Request request) {
+        Request before = null;
+        for (Request other = firstWaiting; other != null && other != request; other = other.next) {
+            before = other;
+        }
+        if (before == null) {
+            firstWaiting = request.next;
+        } else {
+            before.next = request.next;
+        }
+        if (request.next == null) {
+            lastWaiting = before;
+        }
+    }
+
+    private void admit(final Request request) {
+        final Thread waiter = request.waiter;
+        push(request);
+        if (waiter != null) {
+            // Release the caller only after the push. Otherwise its next request could be added first.
+            request.waiter = null;
+            LockSupport.unpark(waiter);
+        }
     }
 
     private void push(final Request request) {
@@ -88,18 +197,6 @@ final class RequestQueue {
             request.next = oldest;
             oldest = request;
             request = before;
-        }
-    }
-
-    private static final class Places extends Semaphore {
-        private static final long serialVersionUID = 1;
-
-        private Places(final int count) {
-            super(count, true);
-        }
-
-        private void takeOne() {
-            reducePermits(1);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.nio.channels.spi.SelectorProvider;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.agrona.concurrent.SystemNanoClock;
@@ -77,6 +78,44 @@ class RequestPumpTest {
         runUntil(answers.get(2)::isDone);
 
         assertThat(cluster.applied).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void shouldEndAWaitingCallAtItsDeadlineWhenACallbackRetries() throws Exception {
+        final long timeoutNs = Duration.ofMinutes(1).toNanos();
+        final AtomicLong nowNs = new AtomicLong();
+        final ClientConfig small = ClientConfig.builder()
+                .members(cluster.members())
+                .maxOutstanding(2)
+                .requestTimeout(Duration.ofNanos(timeoutNs))
+                .build();
+        final RequestPump smallPump = new RequestPump(small, false, nowNs::get, SelectorProvider.provider());
+        final BalsaClient smallClient = new BalsaClient(small, smallPump, nowNs::get);
+        final FutureRequest retry = new FutureRequest(null, FakeCluster.bytes("a"), 2 * timeoutNs);
+        try {
+            // The cluster is never stepped, so the client finds no leader.
+            final CompletableFuture<byte[]> first = smallClient
+                    .commandAsync(FakeCluster.bytes("a"))
+                    .whenComplete((response, failure) -> smallPump.submitAtOnce(retry));
+            final CompletableFuture<byte[]> second = smallClient.commandAsync(FakeCluster.bytes("b"));
+            nowNs.set(1);
+            final WaitingCaller<CompletableFuture<byte[]>> waiting =
+                    WaitingCaller.start(() -> smallClient.commandAsync(FakeCluster.bytes("c")));
+            nowNs.set(timeoutNs);
+            smallPump.step();
+            assertThat(List.of(first, second)).allMatch(CompletableFuture::isCompletedExceptionally);
+            final CompletableFuture<byte[]> third = waiting.result();
+            assertThat(third).isNotDone();
+
+            nowNs.set(1 + timeoutNs);
+            smallPump.step();
+
+            assertThat(third).isCompletedExceptionally();
+            assertThat(retry.future()).isNotDone();
+        } finally {
+            smallPump.close();
+            smallPump.step();
+        }
     }
 
     @Test

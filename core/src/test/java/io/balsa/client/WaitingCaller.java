@@ -1,0 +1,29 @@
+package io.balsa.client;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** A thread whose call waits for room in a {@link RequestQueue}. */
+record WaitingCaller<T>(Thread thread, FutureTask<T> call) {
+    /** Starts the call, and returns when it waits. */
+    static <T> WaitingCaller<T> start(final Callable<T> callable) {
+        final FutureTask<T> call = new FutureTask<>(callable);
+        final Thread thread = new Thread(call);
+        thread.setDaemon(true);
+        thread.start();
+        while (thread.getState() != Thread.State.TIMED_WAITING) {
+            if (call.isDone()) {
+                throw new AssertionError("the call did not wait");
+            }
+            Thread.yield();
+        }
+        return new WaitingCaller<>(thread, call);
+    }
+
+    T result() throws InterruptedException, ExecutionException, TimeoutException {
+        return call.get(1, TimeUnit.MINUTES);
+    }
+}
