@@ -284,7 +284,8 @@ final class LogRecovery {
         }
         if (!later.isEmpty()) {
             // The segment may be nearly full, and so may the disk. This file becomes the spare.
-            disk.rename(later.get(0), directory.resolve(SegmentLayout.keptName(segment.sequence() + 1)));
+            SuffixCut.keepOrDelete(
+                    disk, later.get(0), directory.resolve(SegmentLayout.keptName(segment.sequence() + 1)));
         }
         disk.syncDirectory(directory);
         // Write zeroes up to the end of the file: existing zeroes may come from an attempt whose sync failed.

@@ -286,8 +286,9 @@ final class SegmentAllocator {
             return;
         }
         discardUnfinished();
-        disk.rename(file, keptPath());
-        takeKept();
+        if (SuffixCut.keepOrDelete(disk, file, keptPath())) {
+            takeKept();
+        }
     }
 
     /** Uses the file that a cut kept before the last restart, even if the segment size has changed since then: see {@link #remove}. */

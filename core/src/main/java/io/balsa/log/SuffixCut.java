@@ -5,7 +5,9 @@ import io.balsa.codec.sbe.storage.MessageHeaderDecoder;
 import io.balsa.codec.sbe.storage.MessageHeaderEncoder;
 import io.balsa.codec.sbe.storage.SuffixCutDecoder;
 import io.balsa.codec.sbe.storage.SuffixCutEncoder;
+import io.balsa.disk.Disk;
 import java.io.IOException;
+import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,22 @@ record SuffixCut(long fromIndex, int fromOffset) {
     void finish(final LogSegment segment, final int until) throws IOException {
         segment.cut(fromOffset, until);
         segment.writeRecord(SegmentLayout.CUT_OFFSET, new StoredRecord());
+    }
+
+    /**
+     * Renames the file of a removed segment, so that it can become the spare. Deletes the file if that fails: on a full disk, the new name
+     * may need space, and the cut must still end.
+     *
+     * @return whether the file was kept
+     */
+    static boolean keepOrDelete(final Disk disk, final Path file, final Path kept) throws IOException {
+        try {
+            disk.rename(file, kept);
+            return true;
+        } catch (final IOException e) {
+            disk.delete(file);
+            return false;
+        }
     }
 
     /** Returns the unfinished cut in a segment, or null if there is none. */

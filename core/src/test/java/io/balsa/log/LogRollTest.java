@@ -271,6 +271,44 @@ class LogRollTest {
         }
     }
 
+    /** On ext4, a longer name may need another block of the directory. */
+    @Test
+    void shouldCutWhenTheRemovedFileCannotBeRenamed() {
+        try (SegmentedLog log = newLog(disk)) {
+            append(log, 15, 1, 1000);
+            log.force();
+            disk.failWriteIf(LogRollTest::isKeptFromCut);
+
+            log.truncateSuffix(11);
+
+            append(log, 10, 2, 1000);
+            assertThat(read(log)).hasSize(20);
+        }
+    }
+
+    @Test
+    void shouldFinishACutAtTheStartWhenTheRemovedFileCannotBeRenamed() {
+        boolean isCut = true;
+        for (int operation = 1; isCut; operation++) {
+            final SimDisk before = new SimDisk();
+            final SegmentedLog log = newLog(before);
+            append(log, 15, 1, 1000);
+            log.force();
+            before.cutPowerAfter(operation);
+            isCut = catchThrowableOfType(SimDisk.PowerCut.class, () -> log.truncateSuffix(11)) != null;
+            final SimDisk found = before.afterPowerCut(SimDisk.Survival.ALL, new Random(1));
+            found.failWriteIf(path -> isKeptFromCut(path) && !found.exists(path));
+
+            try (SegmentedLog recovered = open(found)) {
+                assertThat(read(recovered).size()).as("operation %d", operation).isIn(10, 15);
+            }
+        }
+    }
+
+    private static boolean isKeptFromCut(final Path path) {
+        return path.endsWith(SegmentLayout.keptName(2));
+    }
+
     /** Another program takes all space that the start has freed. */
     private static void assertRoomForElections(final SimDisk found) {
         try (SegmentedLog log = open(found)) {
