@@ -30,6 +30,9 @@ package io.balsa.consensus;
  * <p>A node cannot detect such a loss by itself. After a repair, the caller reports the loss with {@link RecoveredState#votingFrom}.
  * Otherwise a leader or another member reports how much of the log this node once had.
  *
+ * <p>If a majority has lost only its newest entries, no member may know that these nodes had them. But a member may know that the entries
+ * are committed. So a node neither campaigns with a shorter log, nor votes for one. Without a loss, such a log could not win anyway.
+ *
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class LostEntries {
@@ -46,6 +49,8 @@ final class LostEntries {
     private boolean isRequestOwed;
     /** Index of a loss that was not reported to the caller yet, 0 for none. */
     private long unreportedIndex;
+    /** Highest commit index that another member has reported since this node started. */
+    private long committedElsewhereIndex;
 
     LostEntries(final RaftState state, final ReadIndexQueue reads, final long voteFromIndex) {
         this.state = state;
@@ -77,6 +82,15 @@ final class LostEntries {
         voteFromIndex = index;
         unreportedIndex = index;
         return true;
+    }
+
+    void onCommittedElsewhere(final long index) {
+        committedElsewhereIndex = Math.max(committedElsewhereIndex, index);
+    }
+
+    /** Returns whether this node may vote for a candidate, or for itself, whose log ends at this index. */
+    boolean mayVoteFor(final long lastIndex) {
+        return mayVote() && lastIndex >= committedElsewhereIndex;
     }
 
     /** Ends the recovery if it is complete. Called before each change of the term, because step 2 depends on the current term. */

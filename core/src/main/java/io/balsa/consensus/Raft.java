@@ -123,10 +123,7 @@ public final class Raft implements RaftInput {
         return isLeader() ? roles.leader().requestLeaseRead(nowNs) : requestRead();
     }
 
-    /**
-     * Sets whether this node keeps a lease while it is leader. A lease costs extra messages. A node always respects the leases of other
-     * leaders.
-     */
+    /** Sets whether this node keeps a lease as leader, which costs extra messages. It always respects the leases of other leaders. */
     public void wantLease(final boolean isWanted) {
         roles.leader().reads().wantLease(isWanted);
     }
@@ -271,10 +268,12 @@ public final class Raft implements RaftInput {
         state.endSnapshot(Long.MAX_VALUE);
     }
 
-    /**
-     * Handles a report from another member: this node once had all committed entries up to {@code index}. The node then checks whether it
-     * has lost entries.
-     */
+    /** Handles a member's report that the log is committed up to {@code index}. This node then supports no candidate with less. */
+    public void onCommittedElsewhere(final long index) {
+        roles.lostEntries().onCommittedElsewhere(index);
+    }
+
+    /** Handles a member's report that this node once had all committed entries up to {@code index}. It may have lost some of them. */
     public void onRecalled(final long index) {
         if (roles.lostEntries().onReported(index) && state.role() != Role.FOLLOWER) {
             roles.becomeFollower(state.term(), 0);

@@ -34,7 +34,7 @@ final class Voter {
             final boolean outranked,
             final long lastIndex,
             final long lastTerm) {
-        final boolean acceptable = lostEntries.mayVote()
+        final boolean acceptable = lostEntries.mayVoteFor(lastIndex)
                 && state.isUpToDate(lastIndex, lastTerm)
                 && (!outranked || lastTerm > state.lastTerm() || lastIndex > state.lastIndex());
         final boolean free = state.votedFor() == 0 && state.leaderId() == 0;

@@ -120,6 +120,11 @@ public final class PeerOrigins implements OriginRules {
         return peer != null && peer.isCommitted() ? peer.origin() : Origin.NONE;
     }
 
+    /** Returns whether a member and this node have the same committed origin. Their logs then belong together permanently. */
+    public boolean sharesCommittedOrigin(final int memberId) {
+        return own.isCommitted() && committedOriginOf(memberId).number() == own.committedNumber();
+    }
+
     /** Returns whether a member has said that it knows no origin. */
     public boolean knowsNoOrigin(final int memberId) {
         final PeerOrigin peer = peer(memberId);

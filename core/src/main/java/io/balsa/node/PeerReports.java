@@ -156,6 +156,9 @@ final class PeerReports implements IndexReportHandler {
             peer.heardIndex = heldIndex;
             remember(peer);
         }
+        if (origins.sharesCommittedOrigin(from)) {
+            raft.onCommittedElsewhere(heldIndex);
+        }
         raft.onRecalled(rememberedIndex);
     }
 

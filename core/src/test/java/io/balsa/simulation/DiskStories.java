@@ -172,6 +172,28 @@ final class DiskStories {
         agree(cluster, newer.get(0), ALL);
     }
 
+    /**
+     * A majority gets copies that are so recent that no member recalls more. The leader has stepped down in the meantime, but it still knows
+     * its commit index.
+     */
+    static void majorityGetsRecentCopies(final StoryCluster cluster) {
+        final List<Integer> ids = someIds(cluster, StoryCluster.SIZE, StoryCluster.SIZE);
+        final List<Integer> copied = ids.subList(0, (int) cluster.random().between(MAJORITY, StoryCluster.SIZE - 1));
+        final int leaderId = ids.get(StoryCluster.SIZE - 1);
+        begin(cluster, leaderId);
+        final Map<Integer, SimDisk> copies = new HashMap<>();
+        copied.forEach(id -> copies.put(id, afterPowerCut(cluster, id, Survival.ALL)));
+        acknowledge(cluster, leaderId, cluster.random().between(1, 3), ALL);
+        stop(cluster, copied);
+        cluster.await("the leader steps down", () -> !cluster.node(leaderId).isLeader());
+
+        start(cluster, copies);
+
+        // Nodes that have just reported their entries notice the loss. Then there may be no leader, as with older
+        // copies.
+        cluster.pass(ELECTIONS_MS);
+    }
+
     /** The sync of a received snapshot fails, and so does its deletion. The node continues that file, and then loses power. */
     static void receivedSnapshotIsNotSynced(final StoryCluster cluster) {
         final StoryNode late = cluster.node(5);
