@@ -72,7 +72,8 @@ class ArchitectureTest {
             entry("link", List.of("codec")),
             entry("log", List.of("codec", "disk", "monitoring")),
             entry("monitoring", List.of()),
-            entry("network", List.of("codec", "consensus", "link", "log", "monitoring", "snapshot", "tls")),
+            // From disk, it needs only the exception with which the log reports damage.
+            entry("network", List.of("codec", "consensus", "disk", "link", "log", "monitoring", "snapshot", "tls")),
             entry("snapshot", List.of("codec", "consensus", "disk")),
             entry("statemachine", List.of("snapshot")),
             entry("tls", List.of("disk", "monitoring")),
