@@ -27,9 +27,9 @@ final class Persistence {
      */
     private static final int MAX_RUNS = 64;
 
-    private long[] firstSequences = new long[2];
-    private long[] indexOffsets = new long[2];
-    private long[] lastIndexes = new long[2];
+    private long[] firstSequences = new long[1];
+    private long[] indexOffsets = new long[1];
+    private long[] lastIndexes = new long[1];
     private int runCount;
 
     private long issuedSequence;
