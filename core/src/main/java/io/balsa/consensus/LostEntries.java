@@ -31,7 +31,8 @@ package io.balsa.consensus;
  * Otherwise a leader or another member reports how much of the log this node once had.
  *
  * <p>If a majority has lost only its newest entries, no member may know that these nodes had them. But a member may know that the entries
- * are committed. So a node neither campaigns with a shorter log, nor votes for one. Without a loss, such a log could not win anyway.
+ * are committed. So a node neither wins with a shorter log, nor votes for one. Without a loss, such a log could not win anyway. The node
+ * still asks for votes, because the requests carry its commit index. Another node may need that index to learn of a new membership.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */

@@ -93,13 +93,13 @@ final class Roles {
     }
 
     /**
-     * Returns whether this node can become a candidate. It must be a voter, must not be a witness, and must not lack committed entries. It must
+     * Returns whether this node can become a candidate. It must be a voter, must not be a witness, and must not have lost entries. It must
      * also have no pending snapshot or membership change, because either could remove it from the voters.
      */
     boolean isPromotable() {
         final Membership membership = tracker.membership();
         return membership.isVoter(state.nodeId())
-                && lostEntries.mayVoteFor(state.lastIndex())
+                && lostEntries.mayVote()
                 && !membership.isWitness(state.nodeId())
                 && state.pendingSnapshotIndex() <= state.commitIndex()
                 && !follower.isSnapshotWanted()
@@ -245,6 +245,9 @@ final class Roles {
     }
 
     private void settleElection() {
+        if (!lostEntries.mayVoteFor(state.lastIndex())) {
+            return;
+        }
         if (candidate.isElected()) {
             if (state.isHardStateDurable()) {
                 // The term must be durable first. Otherwise, after a crash, the node could win the same term again and

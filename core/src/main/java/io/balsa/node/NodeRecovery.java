@@ -129,7 +129,7 @@ final class NodeRecovery implements AutoCloseable {
         return directory.openOrigin(log, random);
     }
 
-    /** Returns the file that stores the highest log index that each other member has reported. */
+    /** Returns the file that stores the highest committed index that each other member has reported. */
     PeerIndexFile peerIndexes() {
         return peerIndexes;
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.Agent;
 
 /**
- * Stores the highest log index that each other member has reported, also across restarts.
+ * Stores the highest committed index that each other member has reported, also across restarts.
  *
  * <p>If the disk of a node was replaced by an older state or emptied, the node cannot detect this by itself. The node could then vote for a
  * leader that lacks entries which the node had acknowledged. So the other members tell the node which index it once had, see

@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>the zone of the sender, see {@link Zones}
- *   <li>how much of the log the sender has, which the receiver stores in its {@link PeerIndexes}
+ *   <li>the index up to which the sender's log is durable and committed. The receiver stores it in its {@link PeerIndexes}, and elects no
+ *       leader with a shorter log: {@link Raft#onCommittedElsewhere}
  *   <li>how much of the log the receiver once had. The receiver can then detect lost entries before any node asks for its vote:
  *       {@link Raft#onRecalled}
  *   <li>the newest command version that the sender can apply, see {@link CommandVersions}; a witness sends a special value instead
  * </ul>
  *
- * <p>If its log has grown, a node repeats its report, at most once per minimum election timeout. The receiver does not store the zone and
+ * <p>If that index has grown, a node repeats its report, at most once per minimum election timeout. The receiver does not store the zone and
  * the command version on disk. The sender may restart with other settings or another build.
  *
  * <p>Threading: the consensus duty cycle.
@@ -156,7 +157,8 @@ final class PeerReports implements IndexReportHandler {
             peer.heardIndex = heldIndex;
             remember(peer);
         }
-        if (origins.sharesCommittedOrigin(from)) {
+        // A node that never syncs is allowed to lose committed entries. It must still be able to elect a leader then.
+        if (promises && origins.sharesCommittedOrigin(from)) {
             raft.onCommittedElsewhere(heldIndex);
         }
         raft.onRecalled(rememberedIndex);

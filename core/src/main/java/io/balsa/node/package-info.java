@@ -92,7 +92,7 @@
  * <ul>
  *   <li>{@code NodeRecovery} stores a mark in the data directory, so that the restriction survives a restart. A repair of the log writes
  *       this mark, too.
- *   <li>{@code PeerIndexes} stores the highest log index that each other member has reported. {@code PeerReports} sends this index back to
+ *   <li>{@code PeerIndexes} stores the highest committed index that each other member has reported. {@code PeerReports} sends this index back to
  *       the member on each new connection, before any vote request.
  *   <li>{@code FirstElection} gives the other members time to connect before a node without data starts an election. This matters if
  *       members were added later: nodes with emptied disks can then be a majority of the first members.

@@ -16,8 +16,6 @@ import java.util.stream.IntStream;
 final class ClientStories {
     private static final String CALLERS_PROPERTY = "the mistake of one caller does not affect others";
 
-    /** With this election timeout, a leader without a majority stays for a second. */
-    private static final int PATIENT_TICKS = 100;
     /** Time for a few round trips, less than an election timeout. */
     private static final int MOMENT_MS = 30;
     /** Longer than the client's connect timeout. */
@@ -139,7 +137,7 @@ final class ClientStories {
         final StoryClients clients = new StoryClients(cluster);
         final String leaderHost = SimSettings.hostOf(1);
         final SimTcp tcp = cluster.tcp();
-        IntStream.of(1, 2, 3).forEach(id -> cluster.node(id).set(NodeSetting.ELECTION_TICKS, PATIENT_TICKS));
+        IntStream.of(1, 2, 3).forEach(id -> cluster.node(id).set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS));
         begin(cluster);
         final PipelinedClient client = clients.connect(ClientConfig.builder());
         // The leader would close the connection that has opened the session, as soon as another one uses it.

@@ -22,8 +22,6 @@ final class DiskStories {
     private static final int MAJORITY = 3;
     /** After this many entries, each node has a new snapshot, and has deleted the entries before them. */
     private static final int MANY = 5 * StoryNode.SNAPSHOT_ENTRIES / 2;
-    /** With this election timeout, a leader without a majority stays for a second. */
-    private static final int PATIENT_TICKS = 100;
     /** The shortest election timeout of a {@link StoryNode}. */
     private static final int TIMEOUT_MS = 150;
     /** Time for several elections. */
@@ -140,7 +138,7 @@ final class DiskStories {
         final List<Integer> newer = ids.subList(copied.size(), ids.size());
         final int leaderId = ids.get(random.below(ids.size()));
         if (newer.contains(leaderId) && random.happens(0.5)) {
-            cluster.node(leaderId).set(NodeSetting.ELECTION_TICKS, PATIENT_TICKS);
+            cluster.node(leaderId).set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
         }
         begin(cluster, leaderId);
         final Map<Integer, SimDisk> copies = new HashMap<>();
@@ -192,6 +190,27 @@ final class DiskStories {
         // Nodes that have just reported their entries notice the loss. Then there may be no leader, as with older
         // copies.
         cluster.pass(ELECTIONS_MS);
+    }
+
+    /**
+     * Nodes that never sync lose their newest entries. The only node that syncs reports these entries, but never becomes leader. The others
+     * must continue without them.
+     */
+    static void unsyncedMajorityLosesPower(final StoryCluster cluster) {
+        final List<Integer> unsynced = List.of(1, 2, 3, 4);
+        unsynced.forEach(id -> cluster.node(id).neverSync());
+        begin(cluster, 1);
+        final Map<Integer, SimDisk> left = new HashMap<>();
+        unsynced.forEach(id -> left.put(id, afterPowerCut(cluster, id, Survival.ALL)));
+        cluster.commit(1, cluster.random().between(2, 5), ALL);
+        stop(cluster, unsynced);
+        cluster.pass(2 * TIMEOUT_MS);
+
+        start(cluster, left);
+        cluster.pass(TIMEOUT_MS / 2);
+        cluster.node(5).stop();
+
+        cluster.elect(1, 2, 3, 4);
     }
 
     /** The sync of a received snapshot fails, and so does its deletion. The node continues that file, and then loses power. */

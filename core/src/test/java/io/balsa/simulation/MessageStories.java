@@ -117,7 +117,7 @@ final class MessageStories {
     static void transferMeetsAnOldCopy(final StoryCluster cluster) {
         final StoryNode leader = cluster.node(1);
         final StoryNode target = cluster.node(4);
-        target.set(NodeSetting.ELECTION_TICKS, 100);
+        target.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
         cluster.start(1, 2, 3, 4, 5);
         final long term = cluster.elect(1, 2, 3, 4, 5);
         cluster.commit(1, cluster.random().between(1, 20), 2, 3, 4, 5);

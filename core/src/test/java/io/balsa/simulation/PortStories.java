@@ -68,8 +68,8 @@ final class PortStories {
         leader.set(NodeSetting.ELECTION_TICKS, 50);
         leader.set(NodeSetting.CLIENT_IDLE_MS, SECOND_MS);
         leader.set(NodeSetting.UNCOMMITTED_MAX, 8);
-        cluster.node(2).set(NodeSetting.ELECTION_TICKS, 100);
-        cluster.node(3).set(NodeSetting.ELECTION_TICKS, 100);
+        cluster.node(2).set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        cluster.node(3).set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
         cluster.start(1, 2, 3);
         cluster.elect(1, 2, 3);
         final PipelinedClient client = connectPatientClient(cluster);

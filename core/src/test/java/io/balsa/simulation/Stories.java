@@ -28,8 +28,6 @@ import javax.net.ssl.TrustManager;
 final class Stories {
     /** After this many entries, each node has a new snapshot, and has deleted the entries before them. */
     private static final int MANY = 5 * StoryNode.SNAPSHOT_ENTRIES / 2;
-    /** With this election timeout, a leader without a majority stays for a second. */
-    private static final int PATIENT_TICKS = 100;
     /** Time for a few round trips, less than an election timeout. */
     private static final int MOMENT_MS = 30;
 
@@ -107,7 +105,7 @@ final class Stories {
     static void rivalOffersASnapshot(final StoryCluster cluster) {
         final StoryNode old = cluster.node(1);
         final StoryNode late = cluster.node(5);
-        old.set(NodeSetting.ELECTION_TICKS, PATIENT_TICKS);
+        old.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
         cluster.start(1, 2, 3);
         cluster.elect(1, 2, 3);
         cluster.commit(1, MANY, 2, 3);
@@ -142,7 +140,7 @@ final class Stories {
     static void leaderGetsALaterSnapshot(final StoryCluster cluster) {
         final StoryNode stale = cluster.node(1);
         final StoryNode source = cluster.node(2);
-        stale.set(NodeSetting.ELECTION_TICKS, PATIENT_TICKS);
+        stale.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
         cluster.node(3).set(NodeSetting.LOG_TAIL_ENTRIES, 4 * MANY);
         cluster.start(2, 3, 4);
         cluster.elect(2, 1, 3, 4);
@@ -180,7 +178,7 @@ final class Stories {
         final StoryNode stale = cluster.node(1);
         final StoryNode source = cluster.node(2);
         final StoryNode late = cluster.node(5);
-        stale.set(NodeSetting.ELECTION_TICKS, PATIENT_TICKS);
+        stale.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
         late.set(NodeSetting.SNAPSHOT_FROM_FOLLOWERS, 1);
         cluster.start(1, 2, 3, 4);
         cluster.elect(1, 2, 3, 4, 5);
@@ -211,7 +209,7 @@ final class Stories {
 
     /** One of two voters comes back with an empty disk. Each majority needs it, so the leader alone must vouch for the log. */
     static void oneOfTwoVotersIsEmptied(final StoryCluster cluster) {
-        cluster.node(1).set(NodeSetting.ELECTION_TICKS, PATIENT_TICKS);
+        cluster.node(1).set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
         final CompletableFuture<?> removal = beginToRemoveThree(cluster);
         cluster.await("the nodes are removed", removal::isDone);
         removal.join();

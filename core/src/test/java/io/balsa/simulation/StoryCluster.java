@@ -89,7 +89,7 @@ final class StoryCluster {
     /** Starts nodes with their real transport, and returns its network. Node 1 leads, because the others get long election timeouts. */
     SimTcp leadOverSockets(final int... nodeIds) {
         useSockets(TlsConfig.OFF);
-        nodes.subList(1, SIZE).forEach(node -> node.set(NodeSetting.ELECTION_TICKS, 100));
+        nodes.subList(1, SIZE).forEach(node -> node.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS));
         start(nodeIds);
         await("node 1 leads", node(1)::isLeader);
         return tcp;

@@ -3,6 +3,7 @@ package io.balsa.simulation;
 import io.balsa.consensus.RaftStatus;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
+import io.balsa.log.SyncPolicy;
 import io.balsa.node.Environment;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
@@ -28,6 +29,8 @@ final class StoryNode {
     static final int PEER_PORT = 7_000;
     static final int CLIENT_PORT = 8_000;
     static final int SNAPSHOT_ENTRIES = 100;
+    /** With this election timeout, a leader without a majority stays for a second. */
+    static final int PATIENT_TICKS = 100;
 
     private static final int SMALL_BYTES = 64 << 10;
     private static final int MOST_CYCLES = 16;
@@ -85,6 +88,10 @@ final class StoryNode {
     /** Changes a setting for the next start. */
     void set(final NodeSetting setting, final long value) {
         config.set(setting, value);
+    }
+
+    void neverSync() {
+        config.syncPolicy(SyncPolicy.NEVER);
     }
 
     /** Changes the state machine for the next start. */
