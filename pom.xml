@@ -612,7 +612,7 @@
         <test.jvm.flags>-XX:+UseSerialGC -XX:InlineSmallCode=1000 -XX:FreqInlineSize=80</test.jvm.flags>
       </properties>
     </profile>
-    <!-- Measures at once: `mvn -Pbench verify` of the module bench. Tests and checks have their own command, `mvn verify`. -->
+    <!-- Measures at once: `mvn -Pbench verify` of the module bench. Tests and checks have their own commands, `mvn verify` and `.ci/run`. -->
     <profile>
       <id>bench</id>
       <properties>

@@ -109,7 +109,7 @@
  *       a follower could wait forever after the offer of a snapshot was lost.
  *   <li>Three cases are very unlikely: a leader uses its lease after it asked another node to take over; the core gets the result of a sync
  *       after the log was cut and written again, which only matters if the node crashes during the next sync; and a node that lost its disk
- *       first hears a former leader. {@code io.balsa.consensus.explorer} covers all three, and finds the bugs planted there in each build
+ *       first hears a former leader. {@code io.balsa.consensus.explorer} covers all three, and finds the bugs planted there in {@code .ci/run}
  *       ({@code lease-kept-on-transfer}, {@code ack-by-index}, {@code former-leader-obeyed}).
  *   <li>The simulated disk reads a file completely or not at all. {@code FileDiskTest} tests incomplete reads.
  *   <li>The time of day drifts, but is never set. Nodes use it for the clock of the cluster, and {@code SlewedClockTest} sets it there. They

@@ -47,7 +47,7 @@ final class DirectMemoryCheck {
         }
         try {
             // The node may be loading a snapshot. The store then grows, and the free memory shrinks. Read the size of
-            // the store last, so that the sum is never too low.
+            // the store last, so that memory it has just taken is counted.
             final long freeBytes = StateMemory.freeBytes();
             final long missingBytes = neededBytes - store.reservedBytes();
             if (missingBytes > Math.max(0, freeBytes)) {

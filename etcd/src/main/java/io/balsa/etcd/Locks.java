@@ -117,7 +117,7 @@ final class Locks {
 
     /**
      * Waits until a client holds the lock. If the client gets an error or cancels the call, its key is deleted. Otherwise, a client would
-     * get the lock without expecting it.
+     * get the lock without expecting it. The key remains if it was written again since, for example by a retry.
      *
      * @param written revision at which this call has written the key
      */

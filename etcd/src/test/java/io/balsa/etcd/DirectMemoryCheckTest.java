@@ -12,18 +12,23 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DirectMemoryCheckTest {
     @TempDir
     private Path folder;
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
     @Test
     void shouldNameEnoughMemoryWhenThereIsTooLittleToStart() throws IOException, InterruptedException {
         final List<Integer> ports = FreePorts.find(GatewayProcess.FIRST_PORT, 3);
         final String members = "1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1);
 
-        final String output = new GatewayProcess(folder, 1, members, ports.get(2), "128m").awaitStart();
+        final String output;
+        try (GatewayProcess node = new GatewayProcess(folder, 1, members, ports.get(2), "128m")) {
+            output = node.awaitStart();
+        }
 
         assertThat(output)
                 .contains("too little direct memory for clients of etcd")

@@ -81,9 +81,8 @@ final class LocksTest {
         }
     }
 
-    /** The next candidate may lead already. */
     @Test
-    void shouldRejectALeaderWhoseLeaseEndsBeforeItPublishesANewValue() throws Exception {
+    void shouldRejectACampaignWhenItsLeaseHasEnded() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder);
                 NodeStoreAccess store = new NodeStoreAccess(node.node());
                 KvWatchHub hub = new KvWatchHub(
