@@ -98,7 +98,8 @@ class FootprintTest {
     }
 
     private static long usedHeapBytes() {
-        for (int i = 0; i < 3; i++) {
+        // The serial collector may leave garbage in place, except in every fourth full collection.
+        for (int i = 0; i < 4; i++) {
             System.gc();
         }
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
