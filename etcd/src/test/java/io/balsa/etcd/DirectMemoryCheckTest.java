@@ -25,10 +25,9 @@ final class DirectMemoryCheckTest {
         final List<Integer> ports = FreePorts.find(GatewayProcess.FIRST_PORT, 3);
         final String members = "1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1);
 
-        final String output;
-        try (GatewayProcess node = new GatewayProcess(folder, 1, members, ports.get(2), "128m")) {
-            output = node.awaitStart();
-        }
+        final GatewayProcess small = new GatewayProcess(folder, 1, members, ports.get(2), "128m");
+        final String output = small.awaitStart();
+        small.kill();
 
         assertThat(output)
                 .contains("too little direct memory for clients of etcd")

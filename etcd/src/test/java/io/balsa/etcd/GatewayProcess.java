@@ -88,6 +88,11 @@ final class GatewayProcess implements AutoCloseable {
         if (!process.isAlive()) {
             throw new AssertionError("the node has ended: " + Files.readString(log));
         }
+        kill();
+    }
+
+    /** Kills the node if it still runs. */
+    void kill() {
         process.destroyForcibly().onExit().join();
     }
 }
