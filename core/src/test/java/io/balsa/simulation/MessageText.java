@@ -1,10 +1,12 @@
 package io.balsa.simulation;
 
+import io.balsa.codec.sbe.peer.AnnouncementDecoder;
 import io.balsa.codec.sbe.peer.AppendReplyDecoder;
 import io.balsa.codec.sbe.peer.AppendRequestDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatReplyDecoder;
 import io.balsa.codec.sbe.peer.IndexReportDecoder;
+import io.balsa.codec.sbe.peer.LogOriginDecoder;
 import io.balsa.codec.sbe.peer.ReadReplyDecoder;
 import io.balsa.codec.sbe.peer.ReadRequestDecoder;
 import io.balsa.codec.sbe.peer.SnapshotEndedDecoder;
@@ -159,6 +161,8 @@ final class MessageText {
             case ReadReplyDecoder.TEMPLATE_ID -> tell("ReadReply", 0, "");
             case IndexReportDecoder.TEMPLATE_ID -> tell("IndexReport", 0, "");
             case ZoneDecoder.TEMPLATE_ID -> tell("Zone", 0, "");
+            case LogOriginDecoder.TEMPLATE_ID -> tell("LogOrigin", 0, "");
+            case AnnouncementDecoder.TEMPLATE_ID -> tell("Announcement", 0, "");
             case StateHashDecoder.TEMPLATE_ID -> tell("StateHash", 0, "");
             default -> tell("Message " + PeerMessage.templateId(buffer, 0), 0, "");
         }
