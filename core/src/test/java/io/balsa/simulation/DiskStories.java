@@ -213,6 +213,23 @@ final class DiskStories {
         cluster.elect(1, 2, 3, 4);
     }
 
+    /** One snapshot replaces a long log. The node may keep only as many old files for reuse as the short log has. */
+    static void longLogIsCompacted(final StoryCluster cluster) {
+        final StoryNode node = cluster.node(5);
+        node.set(NodeSetting.SNAPSHOT_ENTRIES, 600);
+        begin(cluster, 1);
+        while (node.raft().baseIndex() == 0) {
+            cluster.commit(1, 20, ALL);
+        }
+
+        cluster.pass(TIMEOUT_MS);
+
+        final long segments = node.running().node().status().logUsage().segments();
+        final long files =
+                node.disk().files().stream().filter(FileKind.SEGMENT::includes).count();
+        BoundedMemoryChecker.require(5, "segments", files, 2 * (segments + 1));
+    }
+
     /** The sync of a received snapshot fails, and so does its deletion. The node continues that file, and then loses power. */
     static void receivedSnapshotIsNotSynced(final StoryCluster cluster) {
         final StoryNode late = cluster.node(5);

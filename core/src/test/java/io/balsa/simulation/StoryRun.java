@@ -41,6 +41,7 @@ final class StoryRun {
             new Story("old copies of a majority", DiskStories::majorityGetsOldCopies),
             new Story("recent copies of a majority", DiskStories::majorityGetsRecentCopies),
             new Story("unsynced majority without power", DiskStories::unsyncedMajorityLosesPower),
+            new Story("long log compacted", DiskStories::longLogIsCompacted),
             new Story("received snapshot not synced", DiskStories::receivedSnapshotIsNotSynced),
             new Story("no name for a segment", DiskStories::nextSegmentGetsNoName),
             new Story("damaged record of a peer", DiskStories::recordOfAPeerIsDamaged),
