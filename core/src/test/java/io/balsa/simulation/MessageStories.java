@@ -118,6 +118,8 @@ final class MessageStories {
         final StoryNode leader = cluster.node(1);
         final StoryNode target = cluster.node(4);
         target.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        // Otherwise the commit index in the leader's report would keep node 4 from winning.
+        target.neverSync();
         cluster.start(1, 2, 3, 4, 5);
         final long term = cluster.elect(1, 2, 3, 4, 5);
         cluster.commit(1, cluster.random().between(1, 20), 2, 3, 4, 5);
