@@ -51,7 +51,13 @@ public final class KvStateMachine implements TimedStateMachine {
         BufferAccess.check();
         this.room = room;
         request = new KvRequest();
-        parts = new KvParts(request, null);
+        parts = newParts();
+    }
+
+    private KvParts newParts() {
+        final KvParts created = new KvParts(request, timers);
+        created.store.delayRelease(() -> watchLagBytes);
+        return created;
     }
 
     @Override
@@ -69,7 +75,7 @@ public final class KvStateMachine implements TimedStateMachine {
     public void useTimers(final Timers replicated) {
         timers = replicated;
         parts.store.close();
-        parts = new KvParts(request, replicated);
+        parts = newParts();
     }
 
     /** {@inheritDoc} All timers belong to the leases. */
@@ -101,7 +107,6 @@ public final class KvStateMachine implements TimedStateMachine {
             return;
         }
         if (command.version() >= KvRequestLayout.REVISIONS_SINCE) {
-            parts.store.delayRelease(watchLagBytes);
             parts.store.begin(command.timeMs());
             try {
                 parts.operations.execute(command, response);
@@ -284,7 +289,7 @@ public final class KvStateMachine implements TimedStateMachine {
     @Override
     public void loadSnapshot(final SnapshotSource source) {
         parts.store.close();
-        parts = new KvParts(request, timers);
+        parts = newParts();
         StoreLoader.load(source, parts.store, KvRequestLayout.MAX_KEY_LENGTH, KvRequestLayout.MAX_VALUE_LENGTH);
         parts.access.reload();
         parts.alarms.reload();

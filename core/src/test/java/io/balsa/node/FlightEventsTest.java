@@ -3,8 +3,10 @@ package io.balsa.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.node.events.FlightEvents;
+import io.balsa.testing.ChildJvm;
 import io.balsa.testing.Spin;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import jdk.jfr.Recording;
@@ -45,5 +47,26 @@ class FlightEventsTest {
                         && event.getLong("lengthBytes") > 0)
                 .anyMatch(event -> event.getEventType().getName().equals("io.balsa.Stall")
                         && event.getDuration("timeNs").toMillis() == 150);
+    }
+
+    @Test
+    void shouldLoadNoEventClassWithoutARecording() throws IOException {
+        final Process child = new ProcessBuilder(ChildJvm.command(List.of("-verbose:class"), AllEvents.class)).start();
+
+        assertThat(new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines())
+                .anyMatch(line -> line.contains(FlightEvents.class.getName()))
+                .noneMatch(line -> line.contains(FlightEvents.class.getName() + "$"));
+        assertThat(child.onExit().join().exitValue()).isZero();
+    }
+
+    /** Reports one event of each kind. */
+    static final class AllEvents {
+        private AllEvents() {}
+
+        public static void main(final String[] arguments) {
+            FlightEvents.roleChanged(1, "LEADER", 1, 1);
+            FlightEvents.stalled(1, "sync", FlightEvents.STALL_NS);
+            FlightEvents.snapshot(1, "written", 1, 1);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.balsa.kv.store;
 
 import static io.balsa.kv.store.PageArena.NO_PAGE;
 
+import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -24,7 +25,7 @@ final class KeptHistory {
     private long compactedRevision = RevisionStore.NEVER_COMPACTED;
     private long firstRecorded = RevisionStore.FIRST_REVISION;
     private long firstUnreleased = RevisionStore.FIRST_REVISION;
-    private long graceBytes;
+    private LongSupplier delayBytes = () -> 0;
 
     /** @param deleted the deleted keys, with the places of their last changes */
     KeptHistory(final StorePages memory, final ChangeLog changes, final BPlusTree deleted) {
@@ -53,8 +54,8 @@ final class KeptHistory {
     }
 
     /** Delays the release of a forgotten change until this many bytes of later changes follow it. */
-    void delayRelease(final long bytes) {
-        graceBytes = bytes;
+    void delayRelease(final LongSupplier bytes) {
+        delayBytes = bytes;
     }
 
     void restore(final long newCompactedRevision, final long newFirstRecorded, final HistoryLimits newLimits) {
@@ -114,7 +115,9 @@ final class KeptHistory {
 
     /** Releases the memory of some forgotten pages: as many pages as the transaction has added, and a few more. */
     void release(final long addedPages) {
-        release(addedPages, limits.keepSomething() ? graceBytes : 0);
+        if (changes.hasForgotten()) {
+            release(addedPages, limits.keepSomething() ? delayBytes.getAsLong() : 0);
+        }
     }
 
     private void release(final long addedPages, final long leastBytesAfter) {

@@ -3,6 +3,7 @@ package io.balsa.kv.store;
 import static io.balsa.kv.store.PageArena.NO_PAGE;
 
 import io.balsa.statemachine.StateHash;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -74,7 +75,7 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /** Keeps a forgotten change in memory until this many bytes of later changes follow it. The default is 0. */
-    public void delayRelease(final long bytes) {
+    public void delayRelease(final LongSupplier bytes) {
         history.delayRelease(bytes);
     }
 

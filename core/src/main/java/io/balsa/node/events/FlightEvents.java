@@ -4,6 +4,7 @@ import jdk.jfr.Category;
 import jdk.jfr.DataAmount;
 import jdk.jfr.Description;
 import jdk.jfr.Event;
+import jdk.jfr.FlightRecorder;
 import jdk.jfr.Label;
 import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
@@ -27,7 +28,7 @@ public final class FlightEvents {
 
     /** Records a change of the role, the term or the leader. */
     public static void roleChanged(final int nodeId, final String role, final long term, final int leaderId) {
-        if (IS_AVAILABLE) {
+        if (isRecorderStarted()) {
             final RoleChangeEvent event = new RoleChangeEvent();
             event.nodeId = nodeId;
             event.role = role;
@@ -39,7 +40,7 @@ public final class FlightEvents {
 
     /** Records work that took at least {@link #STALL_NS}. */
     public static void stalled(final int nodeId, final String work, final long timeNs) {
-        if (IS_AVAILABLE) {
+        if (isRecorderStarted()) {
             final StallEvent event = new StallEvent();
             event.nodeId = nodeId;
             event.work = work;
@@ -50,7 +51,7 @@ public final class FlightEvents {
 
     /** Records that a snapshot was written, received or installed. */
     public static void snapshot(final int nodeId, final String action, final long index, final long lengthBytes) {
-        if (IS_AVAILABLE) {
+        if (isRecorderStarted()) {
             final SnapshotEvent event = new SnapshotEvent();
             event.nodeId = nodeId;
             event.action = action;
@@ -58,6 +59,11 @@ public final class FlightEvents {
             event.lengthBytes = lengthBytes;
             event.commit();
         }
+    }
+
+    /** The first use of an event class loads much of the recorder. Without this check, a node would pause at its first election. */
+    private static boolean isRecorderStarted() {
+        return IS_AVAILABLE && FlightRecorder.isInitialized();
     }
 
     @Name("io.balsa.RoleChange")
