@@ -342,7 +342,7 @@ final class RequestPump implements Runnable, ReplyHandler {
             return true;
         } catch (final OutOfMemoryError e) {
             request.fail(
-                    ResponseStatus.DISK_FULL,
+                    ResponseStatus.TOO_LARGE,
                     new ClientException("no memory for the request, so it was not sent: length=" + request.length()
                             + "; increase the heap of this process"));
             return true;

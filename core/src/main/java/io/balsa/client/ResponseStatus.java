@@ -16,7 +16,7 @@ public enum ResponseStatus {
     REPLY_EVICTED(4),
     /** The sequence of the command is beyond the session's window. The command was not applied. */
     WINDOW_EXCEEDED(5),
-    /** The request is larger than the node accepts; the message names the limit. Nothing was appended. */
+    /** The request is larger than the node accepts, or the client has no memory for it; the message says which. Nothing was appended. */
     TOO_LARGE(6),
     /** The command was applied, but its response exceeds the node's limit. */
     RESPONSE_TOO_LARGE(7),

@@ -6,15 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
+import io.balsa.client.ReplyHandler;
+import io.balsa.client.ResponseStatus;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.ChildJvm;
 import io.balsa.testing.Thorough;
 import java.io.IOException;
+import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +55,8 @@ class SmallClientTest {
                     .containsSubsequence(
                             "long command: ClientException: no memory for the request",
                             "short command: 1 bytes",
+                            "long command with a handler: TOO_LARGE: no memory for the request",
+                            "next command: 1 bytes",
                             "long answer: ResponseLostException",
                             "short answer: 2 bytes");
             assertThat(node.failure()).isNull();
@@ -61,10 +68,44 @@ class SmallClientTest {
         try (BalsaClient client = BalsaClient.connect(ClientConfig.of(arguments[0]))) {
             say("long command", () -> client.command(new byte[LONG_BYTES]));
             say("short command", () -> client.command(new byte[] {1}));
+            System.out.println("long command with a handler: " + offerLongCommand(client));
+            say("next command", () -> client.command(new byte[] {1}));
             final byte[] ballast = new byte[2 * MOST_BYTES];
             say("long answer", () -> client.query(new byte[] {0}));
             say("short answer", () -> client.query(new byte[] {2}));
             System.out.println("ballast: " + ballast.length);
+        }
+    }
+
+    /** Returns the status and the reason that the handler gets. */
+    private static String offerLongCommand(final BalsaClient client) {
+        final Outcome outcome = new Outcome();
+        final UnsafeBuffer command = new UnsafeBuffer(new byte[LONG_BYTES]);
+        client.offerCommand(command, 0, LONG_BYTES, 1, outcome);
+        final String text = outcome.join();
+        Reference.reachabilityFence(command);
+        return text;
+    }
+
+    private static final class Outcome extends CompletableFuture<String> implements ReplyHandler {
+        @Override
+        public void onCommandReply(
+                final long id,
+                final ResponseStatus status,
+                final DirectBuffer buffer,
+                final int offset,
+                final int length) {
+            complete(status + ": " + buffer.getStringWithoutLengthUtf8(offset, length));
+        }
+
+        @Override
+        public void onQueryReply(
+                final long id,
+                final ResponseStatus status,
+                final DirectBuffer buffer,
+                final int offset,
+                final int length) {
+            onCommandReply(id, status, buffer, offset, length);
         }
     }
 
