@@ -169,7 +169,8 @@ public final class PeerOrigins implements OriginRules {
                 && numberOf(knownId) != numberOf(leaderId);
     }
 
-    private long numberOf(final int memberId) {
+    /** Returns the number of the origin of this node, or of the origin that a peer has sent on its current connection. */
+    public long numberOf(final int memberId) {
         if (memberId == nodeId) {
             return own.get().number();
         }
@@ -218,9 +219,10 @@ public final class PeerOrigins implements OriginRules {
                             + " node="
                             + nodeId
                             + ", origin=" + own.get() + ", peer=" + peer.peerId() + ", its origin=" + peer.origin()
-                            + ". To keep the data of a majority, empty the data directories of the other nodes. To"
-                            + " keep the data of a minority, do not empty any directory, or no leader can be"
-                            + " elected. Instead, put back the old directories of the majority, or restore a backup");
+                            + ". To keep the data of a majority, first stop all other nodes, and then empty their data"
+                            + " directories. To keep the data of a minority, do not empty any directory, or no leader"
+                            + " can be elected. Instead, put back the old directories of the majority, or restore a"
+                            + " backup");
         }
     }
 }

@@ -36,6 +36,9 @@ final class PeerReports implements IndexReportHandler {
         private final int nodeId;
         private final PeerIndexes.HeldIndex held;
         private long heardIndex;
+        /** Number of the origin of the log to which {@code heardIndex} belongs. */
+        private long heardOrigin;
+
         private int commandVersion = UNHEARD;
         private long toldIndex = UNTOLD;
 
@@ -45,6 +48,7 @@ final class PeerReports implements IndexReportHandler {
         }
     }
 
+    private final int nodeId;
     private final Raft raft;
     private final PeerOrigins origins;
     private final PeerIndexes indexes;
@@ -72,6 +76,7 @@ final class PeerReports implements IndexReportHandler {
             final PeerIndexes indexes,
             final Zones zones,
             final int commandVersion) {
+        nodeId = config.nodeId();
         this.raft = raft;
         this.origins = origins;
         this.indexes = indexes;
@@ -97,7 +102,11 @@ final class PeerReports implements IndexReportHandler {
             if (peer == null) {
                 continue;
             }
-            remember(peer);
+            // This node may have received the same log since the report. Use the origin at the time of the report,
+            // because the unknown origin of a disconnected peer counts as the same.
+            if (peer.heardOrigin == origins.numberOf(nodeId)) {
+                remember(peer);
+            }
             if (peer.toldIndex == UNTOLD || (isDue && peer.toldIndex < ownIndex)) {
                 tell(peer);
             } else if (isDue) {
@@ -155,7 +164,10 @@ final class PeerReports implements IndexReportHandler {
         if (peer != null) {
             peer.commandVersion = commandVersion;
             peer.heardIndex = heldIndex;
-            remember(peer);
+            peer.heardOrigin = origins.numberOf(from);
+            if (origins.isSame(from)) {
+                remember(peer);
+            }
         }
         // A node that never syncs is allowed to lose committed entries. It must still be able to elect a leader then.
         if (promises && origins.sharesCommittedOrigin(from)) {
@@ -165,11 +177,11 @@ final class PeerReports implements IndexReportHandler {
     }
 
     /**
-     * Stores the reported index, but only if the peer has the same log. If this node has no log yet, a peer may report an index of a log
-     * that this node will never get. Such an index has no meaning for this node.
+     * Stores the reported index, which must belong to this node's log. If this node has no log yet, a peer may report an index of a log
+     * that this node will never get. That peer may later be emptied and join this log. It would then not vote until it reaches that index.
      */
-    private void remember(final Peer peer) {
-        if (peer.heardIndex > peer.held.get() && origins.isSame(peer.nodeId)) {
+    private static void remember(final Peer peer) {
+        if (peer.heardIndex > peer.held.get()) {
             peer.held.set(peer.heardIndex);
         }
     }

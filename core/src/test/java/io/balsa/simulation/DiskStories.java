@@ -126,6 +126,34 @@ final class DiskStories {
     }
 
     /**
+     * Node 1 has the long log of an earlier start of the cluster, and reports it to the new node 5. The operator then empties node 1. It must
+     * vote in the new cluster, although that log is shorter.
+     */
+    static void survivorIsEmptied(final StoryCluster cluster) {
+        cluster.start(1, 2, 3);
+        cluster.elect(1, 2, 3);
+        cluster.commit(1, MANY, 2, 3);
+        stop(cluster, List.of(1, 2, 3));
+        List.of(2, 3).forEach(id -> cluster.node(id).use(new SimDisk(), id));
+        cluster.start(2, 3, 4);
+        agree(cluster, 2, 3, 4);
+        cluster.start(1, 5);
+        cluster.connectOnly(5, 1);
+        cluster.pass(2 * TIMEOUT_MS);
+        agree(cluster, 2, 3, 4, 5);
+        connectAll(cluster);
+
+        cluster.node(1).stop();
+        cluster.pass(TIMEOUT_MS);
+        start(cluster, Map.of(1, new SimDisk()));
+        cluster.pass(TIMEOUT_MS);
+        agree(cluster, 2, ALL);
+
+        stop(cluster, List.of(2, 3));
+        agree(cluster, 4, 1, 5);
+    }
+
+    /**
      * A majority gets old copies of its disks, one node after another. No leader may then lack an acknowledged entry.
      *
      * <p>The story stays just inside two limits that {@code docs/guarantees.md} names. The nodes have had time to report their newer entries.

@@ -38,6 +38,7 @@ final class StoryRun {
             new Story("nodes exchange disks", DiskStories::nodesExchangeDisks),
             new Story("clusters exchange disks", DiskStories::clustersExchangeDisks),
             new Story("candidate of another origin", DiskStories::candidateHasAnotherOrigin),
+            new Story("emptied survivor", DiskStories::survivorIsEmptied),
             new Story("old copies of a majority", DiskStories::majorityGetsOldCopies),
             new Story("recent copies of a majority", DiskStories::majorityGetsRecentCopies),
             new Story("unsynced majority without power", DiskStories::unsyncedMajorityLosesPower),

@@ -204,7 +204,7 @@ final class StatusTable {
                 "",
                 "The logs of these nodes have " + nodes.size()
                         + " different origins, so the nodes reject each other: nodes by origin=" + nodes,
-                "To keep the data of a majority, empty the data directories of the other nodes.",
+                "To keep the data of a majority, first stop all other nodes, and then empty their directories.",
                 "To keep the data of a minority, do not empty any directory, or no leader can be",
                 "elected. Put the old directories of the majority back, or restore a backup.");
     }
