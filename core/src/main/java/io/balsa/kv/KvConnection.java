@@ -1,6 +1,7 @@
 package io.balsa.kv;
 
 import io.balsa.client.ReadMode;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -14,6 +15,8 @@ import java.util.function.UnaryOperator;
 final class KvConnection implements AutoCloseable {
     /** Maximum time in milliseconds between two checks for changes. */
     private static final int MOST_PAUSE_MS = 50;
+    /** A node that is cut off from the leader gets no more changes. With a maximum age, the client then reads them from the leader. */
+    private static final ReadMode RECENT = ReadMode.localWithin(Duration.ofSeconds(2));
 
     private final AutoCloseable connection;
     /** One hub for each user, because users may read different keys. */
@@ -25,7 +28,7 @@ final class KvConnection implements AutoCloseable {
 
     /** Returns the hub of a user. {@code readers} returns the user's query function for each read mode. */
     synchronized KvWatchHub hub(final Function<ReadMode, UnaryOperator<byte[]>> readers) {
-        return hubs.computeIfAbsent(readers, user -> new KvWatchHub(user.apply(ReadMode.LOCAL), MOST_PAUSE_MS));
+        return hubs.computeIfAbsent(readers, user -> new KvWatchHub(user.apply(RECENT), MOST_PAUSE_MS));
     }
 
     /** Ends all watches and closes the connection. */

@@ -63,6 +63,21 @@ public final class InProcessNodes implements AutoCloseable {
         return nodes.get(nodeId - 1);
     }
 
+    /** Starts a node again with wrong peer ports for all members. Clients can then reach the node, but the other nodes cannot. */
+    public void restartCutOff(final int nodeId) {
+        node(nodeId).close();
+        final Member[] wrong = members.stream()
+                .map(member -> new Member(member.nodeId(), member.host(), Ports.free(), member.clientPort()))
+                .toArray(Member[]::new);
+        final NodeConfig config = SmallNode.config()
+                .clusterId(clusterId)
+                .nodeId(nodeId)
+                .members(wrong)
+                .dataDirectory(dataDirectory(folder, nodeId))
+                .build();
+        nodes.set(nodeId - 1, RaftNode.launch(config, new KvStateMachine()));
+    }
+
     public KvClient connect() {
         return KvClient.connect(ClientConfig.of(clientAddresses()));
     }

@@ -14,28 +14,29 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Watches and leases continue when the leader stops. */
+/** Watches and leases continue when a node fails. */
 class KvFailoverTest {
     private static final int CHANGES = 200;
 
     @TempDir
     private Path folder;
 
+    private final Queue<String> seen = new ConcurrentLinkedQueue<>();
+    private final KvWatcher watcher = new KvWatcher() {
+        @Override
+        public boolean onChanges(final List<KvChange> changes, final long revision) {
+            changes.forEach(change -> seen.add(change.record().valueText()));
+            return true;
+        }
+
+        @Override
+        public void onCompacted(final long oldestRevision) {
+            seen.add("compacted at " + oldestRevision);
+        }
+    };
+
     @Test
     void shouldKeepLeasesAndMissNoChangeWhenTheLeaderStops() {
-        final Queue<String> seen = new ConcurrentLinkedQueue<>();
-        final KvWatcher watcher = new KvWatcher() {
-            @Override
-            public boolean onChanges(final List<KvChange> changes, final long revision) {
-                changes.forEach(change -> seen.add(change.record().valueText()));
-                return true;
-            }
-
-            @Override
-            public void onCompacted(final long oldestRevision) {
-                seen.add("compacted at " + oldestRevision);
-            }
-        };
         try (InProcessNodes nodes = new InProcessNodes(folder, 12, 3);
                 KvClient client = nodes.connect()) {
             Spin.until(() -> keepsHistory(client));
@@ -61,6 +62,25 @@ class KvFailoverTest {
                 assertThat(client.get("alive".getBytes(UTF_8))).isNotNull();
             }
             assertThat(client.get("alive".getBytes(UTF_8))).isNull();
+        }
+    }
+
+    /** The client reads changes from the first node of its list. */
+    @Test
+    void shouldContinueAWatchWhenItsNodeIsCutOffFromTheOthers() {
+        try (InProcessNodes nodes = new InProcessNodes(folder, 12, 3)) {
+            try (KvClient client = nodes.connect()) {
+                Spin.until(() -> keepsHistory(client));
+            }
+            nodes.restartCutOff(1);
+
+            try (KvClient client = nodes.connect()) {
+                client.watch(KvRange.all(), watcher);
+                client.put("key".getBytes(UTF_8), "value".getBytes(UTF_8));
+                Spin.until(() -> !seen.isEmpty());
+            }
+
+            assertThat(seen).containsExactly("value");
         }
     }
 
