@@ -8,11 +8,7 @@ import io.balsa.etcd.protobuf.BinaryWriter;
 import io.balsa.etcd.protobuf.MessageType;
 import io.balsa.kv.KvLease;
 import io.balsa.kv.KvLeaseLayout;
-import io.balsa.kv.KvPagedRead;
-import io.balsa.kv.KvRange;
-import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecord;
-import io.balsa.kv.KvRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -22,7 +18,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Writes the records of the store at one revision to a file that etcd can restore. The file does not contain the history before this
@@ -34,12 +32,14 @@ import java.util.Set;
  * <p>Threading: one thread; the methods block.
  */
 final class DatabaseExport {
-    private static final int PAGE_RECORDS = 1000;
     private static final int REVISION_LENGTH = 17;
     private static final long MS_PER_S = 1000;
+    private static final long ENDED_TTL_S = 1;
 
     private final StoreAccess access;
     private final List<Place> places = new ArrayList<>();
+    /** The time to live of each lease in seconds, in the order of etcd's keys. */
+    private final Map<Long, Long> leases = new TreeMap<>(Long::compareUnsigned);
 
     /** Where a record is in the temporary file. */
     private record Place(long revision, long offset, int length) {}
@@ -85,26 +85,20 @@ final class DatabaseExport {
     /** Copies all records to a file, and stores their positions. Returns the revision at which the records were read. */
     private long readRecords(final FileChannel file) throws IOException {
         final MessageType<KeyValue> type = MessageType.of(KeyValue.class);
-        byte[] after = new byte[0];
-        long revision = 0;
+        final AllRecords records = new AllRecords(access, 0);
         long offset = 0;
-        boolean hasMore = true;
-        while (hasMore) {
-            final KvRead read =
-                    KvRead.of(KvRange.all()).revision(revision).after(after).limit(PAGE_RECORDS);
-            final KvRecords page =
-                    access.readAll(new KvPagedRead(read), ReadMode.LOCAL).join();
-            revision = revision == 0 ? page.revision() : revision;
-            for (final KvRecord found : page.records()) {
-                final byte[] bytes = BinaryWriter.toBytes(type, Translation.keyValue(found));
-                writeAll(file, bytes, offset);
-                places.add(new Place(found.modRevision(), offset, bytes.length));
-                offset += bytes.length;
-                after = found.key();
+        for (KvRecord found = records.next(); found != null; found = records.next()) {
+            final byte[] bytes = BinaryWriter.toBytes(type, Translation.keyValue(found));
+            writeAll(file, bytes, offset);
+            places.add(new Place(found.modRevision(), offset, bytes.length));
+            offset += bytes.length;
+            if (found.leaseId() != 0) {
+                // The lease may end before the leases are read. Without a lease in the file, etcd would keep the key
+                // forever.
+                leases.put(found.leaseId(), ENDED_TTL_S);
             }
-            hasMore = page.hasMore();
         }
-        return revision;
+        return records.revision();
     }
 
     private void writeRecords(final FileChannel records, final long revision, final BoltBucket bucket)
@@ -136,19 +130,20 @@ final class DatabaseExport {
     }
 
     private void writeLeases(final BoltBucket bucket) throws IOException {
-        final List<KvLease> leases = new ArrayList<>();
+        long lastId = 0;
         byte[] response;
         do {
-            final long last =
-                    leases.isEmpty() ? 0 : leases.get(leases.size() - 1).id();
-            response = access.query(KvLeaseLayout.leases(last), ReadMode.LOCAL).join();
-            leases.addAll(KvLeaseLayout.decodeLeases(response));
+            response =
+                    access.query(KvLeaseLayout.leases(lastId), ReadMode.LOCAL).join();
+            for (final KvLease lease : KvLeaseLayout.decodeLeases(response)) {
+                leases.put(lease.id(), lease.ttlMs() / MS_PER_S);
+                lastId = lease.id();
+            }
         } while (KvLeaseLayout.hasMore(response));
-        leases.sort((one, other) -> Long.compareUnsigned(one.id(), other.id()));
-        for (final KvLease lease : leases) {
-            final StoredLease stored = new StoredLease(lease.id(), lease.ttlMs() / MS_PER_S, 0);
+        for (final Map.Entry<Long, Long> lease : leases.entrySet()) {
+            final StoredLease stored = new StoredLease(lease.getKey(), lease.getValue(), 0);
             bucket.add(
-                    ByteBuffer.allocate(Long.BYTES).putLong(lease.id()).array(),
+                    ByteBuffer.allocate(Long.BYTES).putLong(stored.id()).array(),
                     BinaryWriter.toBytes(MessageType.of(StoredLease.class), stored));
         }
         bucket.finish();

@@ -79,7 +79,7 @@ final class MaintenanceService {
                         PATH + "hash",
                         HashRequest.class,
                         HashResponse.class,
-                        (call, request) -> ContentHash.of(store.as(call.token()), 0)
+                        (call, request) -> contentHash(store.as(call.token()), 0)
                                 .thenApply(result -> new HashResponse(headers.at(result.revision()), result.hash()))),
                 ApiMethod.unary(
                         NAME + "HashKV",
@@ -108,8 +108,12 @@ final class MaintenanceService {
         return store.asGateway().query(KvState.toQuery(), ReadMode.LOCAL).thenApply(KvState::decode);
     }
 
+    private CompletableFuture<ContentHash> contentHash(final StoreAccess access, final long revision) {
+        return CompletableFuture.supplyAsync(() -> ContentHash.of(access, revision), executor);
+    }
+
     private CompletableFuture<HashKvResponse> hash(final StoreAccess access, final HashKvRequest request) {
-        return ContentHash.of(access, request.revision())
+        return contentHash(access, request.revision())
                 .thenCombine(
                         state(),
                         (result, state) -> new HashKvResponse(

@@ -4,26 +4,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import io.balsa.client.ReadMode;
+import io.balsa.etcd.ApiClient.Call;
+import io.balsa.kv.KvLeaseLayout;
+import io.balsa.kv.KvPut;
+import io.balsa.kv.KvTxn;
+import io.balsa.network.FreePorts;
+import io.etcd.jetcd.api.HashKVRequest;
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.TxnRequest;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lets the program {@code etcdctl} check a snapshot. It opens the database and reads all pages. */
 final class SnapshotTest {
     private static final int TRANSACTIONS = 40;
     private static final int KEYS_PER_TRANSACTION = 128;
+    private static final long LEASE_ID = 0x1122334455667788L;
 
     @TempDir
     private Path folder;
 
+    /** The program {@code etcdctl} opens the database and reads all pages. */
     @Test
     void shouldExportADatabaseOfEtcd() throws Exception {
         assumeTrue(EtcdProcess.isInstalled("etcdctl"), "etcdctl is not installed");
@@ -48,6 +63,71 @@ final class SnapshotTest {
         // The other two keys say where the history starts.
         final int keys = TRANSACTIONS * KEYS_PER_TRANSACTION + 2;
         assertThat(status).contains("\"revision\":" + (TRANSACTIONS + 1), "\"totalKey\":" + keys);
+    }
+
+    /** The node has a heap of 128 MiB, and ends if that is not enough. */
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Test
+    void shouldExportAndHashAStoreWhenItsValuesExceedTheHeap() throws Exception {
+        final int count = 140;
+        final ByteString value = ByteString.copyFrom(new byte[1_000_000]);
+        final List<Integer> ports = FreePorts.find(GatewayProcess.FIRST_PORT, 3);
+        final String members = "1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1);
+        try (GatewayProcess node = new GatewayProcess(folder, 1, members, ports.get(2));
+                ApiClient client = new ApiClient(node.port())) {
+            for (int i = 0; i < count; i++) {
+                client.kv()
+                        .put(PutRequest.newBuilder()
+                                .setKey(ByteString.copyFromUtf8("key-" + i))
+                                .setValue(value)
+                                .build());
+            }
+
+            long length = 0;
+            for (final Iterator<SnapshotResponse> parts = client.snapshot(); parts.hasNext(); ) {
+                length += parts.next().getBlob().size();
+            }
+
+            assertThat(length).isGreaterThan((long) count * value.size());
+            assertThat(client.send(new Call<>(MaintenanceGrpc.getHashKVMethod(), HashKVRequest.getDefaultInstance())))
+                    .contains("hash: ");
+        }
+    }
+
+    /** Without the lease, etcd would keep the key forever. */
+    @Test
+    void shouldExportTheLeaseOfAKeyWhenItEndsDuringTheExport() throws Exception {
+        try (GatewayNode node = GatewayNode.start(folder);
+                NodeStoreAccess store = new NodeStoreAccess(node.node())) {
+            store.keepHistory();
+            store.command(KvLeaseLayout.grant(LEASE_ID, 60_000)).get();
+            store.command(KvTxn.create()
+                            .then(KvPut.of(new byte[1], new byte[0]).lease(LEASE_ID))
+                            .toCommand())
+                    .get();
+
+            try (FileChannel file = new DatabaseExport(new EndsTheLease(store)).write()) {
+                // Only the key of a lease has its id as eight bytes. A record has it as a varint.
+                assertThat(Channels.newInputStream(file.position(0)).readAllBytes())
+                        .asHexString()
+                        .contains(Long.toHexString(LEASE_ID));
+            }
+        }
+    }
+
+    /** Ends the lease just before the leases are read. */
+    private record EndsTheLease(StoreAccess store) implements StoreAccess {
+        @Override
+        public CompletableFuture<byte[]> command(final byte[] command) {
+            return store.command(command);
+        }
+
+        @Override
+        public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
+            return Arrays.equals(query, KvLeaseLayout.leases(0))
+                    ? store.command(KvLeaseLayout.revoke(LEASE_ID)).thenCompose(done -> store.query(query, mode))
+                    : store.query(query, mode);
+        }
     }
 
     private static TxnRequest puts(final int transaction) {
