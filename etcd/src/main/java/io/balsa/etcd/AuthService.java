@@ -151,7 +151,10 @@ final class AuthService {
                                 rights, request.role(), Translation.range(request.key(), request.rangeEnd()))));
     }
 
-    /** Creates a method that changes the rights. */
+    /**
+     * Creates a method that changes the rights. This node applies the change before it answers, because it checks the rights of watches and
+     * serializable reads against its own state.
+     */
     private <Q extends Record> ApiMethod<Q, AuthResponse> change(
             final String name,
             final String path,
@@ -163,11 +166,12 @@ final class AuthService {
                 requestType,
                 AuthResponse.class,
                 (call, request) -> CompletableFuture.supplyAsync(
-                        () -> {
-                            users(call.token()).change(change.apply(request));
-                            return new AuthResponse(header());
-                        },
-                        executor));
+                                () -> {
+                                    users(call.token()).change(change.apply(request));
+                                    return new AuthResponse(header());
+                                },
+                                executor)
+                        .thenCompose(access::afterApplying));
     }
 
     /** Creates a method that reads the rights. */
@@ -214,12 +218,18 @@ final class AuthService {
 
     /** Returns whether clients need a user. Every client may ask this. */
     private AuthStatusResponse status() {
-        final KvUsers.Version version = users(access.asGateway()).read();
+        final KvUsers.Version version = newestRights();
         return new AuthStatusResponse(header(), version.rights().isEnabled(), version.number() + 1);
     }
 
+    /** Reads the rights without a user. Only this node allows that, so it must first apply the newest changes. */
+    private KvUsers.Version newestRights() {
+        access.catchUp().join();
+        return users(access.asGateway()).read();
+    }
+
     private AuthenticateResponse authenticate(final AuthenticateRequest request) {
-        if (!users(access.asGateway()).read().rights().isEnabled()) {
+        if (!newestRights().rights().isEnabled()) {
             throw EtcdError.AUTH_NOT_ENABLED.exception();
         }
         final byte[] token = KvLogin.token(

@@ -5,6 +5,7 @@ import io.balsa.kv.KvLogin;
 import io.balsa.kv.KvPagedRead;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvResponseLayout;
+import io.balsa.kv.KvState;
 import io.balsa.kv.KvStatus;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,16 @@ interface StoreAccess {
 
     /** Sends a query to this node. */
     CompletableFuture<byte[]> query(byte[] query, ReadMode mode);
+
+    /** Completes when this node has applied all commands that any node has answered before. Needs no rights. */
+    default CompletableFuture<?> catchUp() {
+        return query(KvState.toQuery(), ReadMode.LINEARIZABLE);
+    }
+
+    /** Delays the answer to a command until this node has applied the command. If that wait fails, the answer is returned anyway. */
+    default <A> CompletableFuture<A> afterApplying(final A answer) {
+        return catchUp().handle((done, failure) -> answer);
+    }
 
     /** Sends all queries of a read to this node. */
     default CompletableFuture<KvRecords> readAll(final KvPagedRead read, final ReadMode mode) {
