@@ -104,7 +104,7 @@ final class KvChangeReader {
 
     /** Returns a record with its whole value, which may be larger than a response. */
     private KvRecord whole(final KvRecord found, final long revision) {
-        if (found.value().length == found.valueLength()) {
+        if (found.isWhole()) {
             return found;
         }
         final KvRead read = KvRead.of(KvRange.key(found.key()));

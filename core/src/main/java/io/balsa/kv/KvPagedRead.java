@@ -133,7 +133,9 @@ public final class KvPagedRead {
         hasMore = part.hasMore();
         isCut = part.isCut();
         // Only the last record of a response can have an incomplete value.
-        isValueCut = read.hasValues() && !part.records().isEmpty() && !isWhole(records.get(records.size() - 1));
+        isValueCut = read.hasValues()
+                && !part.records().isEmpty()
+                && !records.get(records.size() - 1).isWhole();
     }
 
     /**
@@ -156,10 +158,6 @@ public final class KvPagedRead {
         final byte[] value = Arrays.copyOf(found.value(), done + part.length);
         System.arraycopy(part, 0, value, done, part.length);
         records.set(last, found.with(value));
-        isValueCut = !isWhole(records.get(last));
-    }
-
-    private static boolean isWhole(final KvRecord found) {
-        return found.value().length >= found.valueLength();
+        isValueCut = !records.get(last).isWhole();
     }
 }

@@ -41,6 +41,11 @@ public record KvRecord(
                 KvResultLayout.leaseId(buffer, offset));
     }
 
+    /** Returns whether no byte of the value is missing. */
+    boolean isWhole() {
+        return value.length >= valueLength;
+    }
+
     KvRecord with(final byte[] newValue) {
         return new KvRecord(key, newValue, valueLength, createRevision, modRevision, changeCount, leaseId);
     }

@@ -43,4 +43,10 @@ public record KvRecords(long revision, long count, boolean hasMore, boolean isCu
                 (flags & KvResultLayout.IS_CUT) != 0,
                 records);
     }
+
+    @Override
+    public boolean isWhole() {
+        // Only the last record of a response can have an incomplete value.
+        return !isCut && (records.isEmpty() || records.get(records.size() - 1).isWhole());
+    }
 }

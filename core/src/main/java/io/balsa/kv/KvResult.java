@@ -4,4 +4,7 @@ package io.balsa.kv;
 public sealed interface KvResult permits KvRecords, KvTxnResult {
     /** Returns the newest revision directly after the operation. */
     long revision();
+
+    /** Returns whether the result contains all its records with their whole values. A read of only the keys omits the values, too. */
+    boolean isWhole();
 }

@@ -30,6 +30,16 @@ public record KvTxnResult(long revision, boolean isThen, List<KvResult> results)
         return (KvRecords) results.get(index);
     }
 
+    @Override
+    public boolean isWhole() {
+        for (final KvResult result : results) {
+            if (!result.isWhole()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private static List<KvResult> results(final DirectBuffer buffer, final int offset, final int count) {
         final List<KvResult> results = new ArrayList<>(count);
         int at = offset;

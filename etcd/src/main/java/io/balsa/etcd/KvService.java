@@ -18,12 +18,14 @@ import io.balsa.kv.KvPagedTxn;
 import io.balsa.kv.KvRead;
 import io.balsa.kv.KvRecords;
 import io.balsa.kv.KvResponses;
-import io.balsa.kv.KvState;
+import io.balsa.kv.KvResult;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvTxnResult;
 import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The service {@code etcdserverpb.KV}: reads, writes and transactions. */
 final class KvService {
@@ -46,7 +48,7 @@ final class KvService {
                 ApiMethod.unary(
                         NAME + "Range", "/v3/kv/range", RangeRequest.class, RangeResponse.class, (call, request) -> {
                             call.markReadOnly();
-                            return range(store.as(call.token()), request, MOST_ATTEMPTS);
+                            return range(store.as(call.token()), request);
                         }),
                 ApiMethod.unary(
                         NAME + "Put",
@@ -69,35 +71,23 @@ final class KvService {
                         (call, request) -> compact(store.as(call.token()), request)));
     }
 
-    /** @param attempts maximum number of attempts; an attempt fails if its revision is compacted before all parts are read */
-    CompletableFuture<RangeResponse> range(final StoreAccess access, final RangeRequest request, final int attempts) {
-        return readRange(access, request)
-                .exceptionallyCompose(failure -> request.revision() <= 0 && attempts > 1 && isCompacted(failure)
-                        ? range(access, request, attempts - 1)
-                        : CompletableFuture.failedFuture(failure));
-    }
-
-    private CompletableFuture<RangeResponse> readRange(final StoreAccess access, final RangeRequest request) {
+    CompletableFuture<RangeResponse> range(final StoreAccess access, final RangeRequest request) {
         TxnChecks.checkKey(request.key());
-        final ReadMode mode = request.serializable() ? ReadMode.LOCAL : ReadMode.LINEARIZABLE;
         final KvRead read = Translation.read(request);
-        final byte[] query = read.toQuery();
-        final CompletableFuture<byte[]> responses = request.serializable()
-                ? headers.told().applied().thenCompose(done -> access.query(query, mode))
-                : access.query(query, mode);
-        return responses.thenCompose(response -> {
-            final KvRecords first = KvRecords.decode(response);
-            final long revision = request.revision() > 0 ? request.revision() : first.revision();
-            return access.readAll(new KvPagedRead(read, first, revision), mode)
-                    .thenApply(all -> Results.range(request, all, headers.at(first.revision())));
-        });
+        final CompletableFuture<KvRecords> results = request.serializable()
+                ? headers.told().applied().thenCompose(done -> read(access, read, request.revision(), ReadMode.LOCAL))
+                : read(access, read, request.revision(), ReadMode.LINEARIZABLE);
+        return results.thenApply(result -> Results.range(request, result, headers.at(result.revision())));
     }
 
     private CompletableFuture<PutResponse> put(final StoreAccess access, final PutRequest request) {
         TxnChecks.check(request);
-        return write(access, KvTxn.create().then(Translation.put(request)))
-                .exceptionallyCompose(failure -> explain(access, request, failure))
-                .thenApply(result -> Results.put(result.records(0), headers.at(result.revision())));
+        final CompletableFuture<KvTxnResult> written =
+                write(access, KvTxn.create().then(Translation.put(request)));
+        final CompletableFuture<KvTxnResult> results = request.lease() == 0
+                ? written
+                : written.exceptionallyCompose(failure -> explain(access, request, failure));
+        return results.thenApply(result -> Results.put(result.records(0), headers.at(result.revision())));
     }
 
     private CompletableFuture<DeleteRangeResponse> delete(final StoreAccess access, final DeleteRangeRequest request) {
@@ -115,29 +105,22 @@ final class KvService {
             call.markReadOnly();
         }
         final CompletableFuture<KvTxnResult> results =
-                onlyReads ? read(access, transaction, MOST_ATTEMPTS) : write(access, transaction);
+                onlyReads ? read(access, transaction) : write(access, transaction);
         return results.thenApply(result -> Results.transaction(request, result, headers.at(result.revision())));
     }
 
-    /**
-     * Compacts the history, and sends a linearizable query before it answers. After that query, this node has applied the compaction, even
-     * if it is a follower.
-     */
+    /** Compacts the history. This node applies the compaction before it answers, even if it is a follower. */
     private CompletableFuture<CompactionResponse> compact(final StoreAccess access, final CompactionRequest request) {
         return access.command(KvHistory.compact(request.revision()))
                 .thenApply(response -> new CompactionResponse(headers.at(KvResponses.revision(response))))
-                .thenCompose(answer ->
-                        access.query(KvState.toQuery(), ReadMode.LINEARIZABLE).handle((state, failure) -> answer));
+                .thenCompose(access::afterApplying);
     }
 
-    /**
-     * Returns the error that etcd would report. If several things are wrong with a put, etcd checks the lease first, but the store checks
-     * the key first.
-     */
+    /** Returns the error that etcd would report for a put with a lease. etcd checks the lease first, but the store checks the key first. */
     private static CompletableFuture<KvTxnResult> explain(
             final StoreAccess access, final PutRequest request, final Throwable failure) {
         final CompletableFuture<KvTxnResult> failed = CompletableFuture.failedFuture(failure);
-        return request.lease() == 0 || !EtcdError.KEY_NOT_FOUND.status().equals(EtcdError.statusOf(failure))
+        return !EtcdError.KEY_NOT_FOUND.status().equals(EtcdError.statusOf(failure))
                 ? failed
                 : access.query(KvLeaseLayout.lease(request.lease(), new byte[0]), ReadMode.LINEARIZABLE)
                         .thenCompose(response -> {
@@ -146,13 +129,42 @@ final class KvService {
                         });
     }
 
-    /** Executes a transaction that only reads. The transaction is repeated if its revision is compacted before all parts are read. */
-    static CompletableFuture<KvTxnResult> read(final StoreAccess access, final KvTxn transaction, final int attempts) {
-        return access.query(transaction.toQuery(), ReadMode.LINEARIZABLE)
-                .thenCompose(response -> complete(access, transaction, KvTxnResult.decode(response))
-                        .exceptionallyCompose(failure -> attempts > 1 && isCompacted(failure)
-                                ? read(access, transaction, attempts - 1)
-                                : CompletableFuture.failedFuture(failure)));
+    /** @param revision revision of the read; 0 or less for the newest one */
+    private static CompletableFuture<KvRecords> read(
+            final StoreAccess access, final KvRead read, final long revision, final ReadMode mode) {
+        final byte[] query = read.toQuery();
+        return readWhole(
+                () -> access.query(query, mode).thenApply(KvRecords::decode),
+                first -> access.readAll(new KvPagedRead(read, first, revision > 0 ? revision : first.revision()), mode),
+                MOST_ATTEMPTS);
+    }
+
+    /** Executes a transaction that only reads. */
+    static CompletableFuture<KvTxnResult> read(final StoreAccess access, final KvTxn transaction) {
+        final byte[] query = transaction.toQuery();
+        return readWhole(
+                () -> access.query(query, ReadMode.LINEARIZABLE).thenApply(KvTxnResult::decode),
+                first -> complete(access, transaction, first),
+                MOST_ATTEMPTS);
+    }
+
+    /**
+     * Reads a result that may need several responses. Starts again if its revision is compacted before all parts are read.
+     *
+     * @param start reads the first part
+     * @param rest reads the other parts, and returns the whole result
+     */
+    private static <R extends KvResult> CompletableFuture<R> readWhole(
+            final Supplier<CompletableFuture<R>> start,
+            final Function<R, CompletableFuture<R>> rest,
+            final int attempts) {
+        return start.get()
+                .thenCompose(first -> first.isWhole()
+                        ? CompletableFuture.completedFuture(first)
+                        : rest.apply(first)
+                                .exceptionallyCompose(failure -> attempts > 1 && isCompacted(failure)
+                                        ? readWhole(start, rest, attempts - 1)
+                                        : CompletableFuture.failedFuture(failure)));
     }
 
     /**
@@ -160,14 +172,18 @@ final class KvService {
      * the client would repeat the write.
      */
     static CompletableFuture<KvTxnResult> write(final StoreAccess access, final KvTxn transaction) {
-        return access.command(transaction.toCommand())
-                .thenCompose(response -> complete(access, transaction, KvTxnResult.decode(response))
-                        .exceptionally(failure -> {
-                            throw Status.UNKNOWN
-                                    .withDescription("balsa: the request was executed, but its records cannot be read: "
-                                            + EtcdError.statusOf(failure).getDescription())
-                                    .asRuntimeException();
-                        }));
+        return access.command(transaction.toCommand()).thenCompose(response -> {
+            final KvTxnResult first = KvTxnResult.decode(response);
+            if (first.isWhole()) {
+                return CompletableFuture.completedFuture(first);
+            }
+            return complete(access, transaction, first).exceptionally(failure -> {
+                throw Status.UNKNOWN
+                        .withDescription("balsa: the request was executed, but its records cannot be read: "
+                                + EtcdError.statusOf(failure).getDescription())
+                        .asRuntimeException();
+            });
+        });
     }
 
     /** Reads the records that did not fit into the response of the store. */

@@ -96,7 +96,7 @@ final class StoreAccessTest {
 
             final KvService service = new KvService(forgetful, new Headers(node.node(), () -> 0), 1);
 
-            assertThat(service.range(forgetful, all, 2).get().kvs()).hasSize(2);
+            assertThat(service.range(forgetful, all).get().kvs()).hasSize(2);
         }
     }
 
@@ -114,7 +114,7 @@ final class StoreAccessTest {
             final KvTxn read = KvTxn.create().then(KvRead.of(KvRange.all()));
             final KvTxn delete = KvTxn.create().then(KvDelete.of(KvRange.all()).withPrevious());
 
-            assertThat(KvService.read(new ForgetsOnce(store, new AtomicInteger()), read, 2)
+            assertThat(KvService.read(new ForgetsOnce(store, new AtomicInteger()), read)
                             .get()
                             .records(0)
                             .records())
