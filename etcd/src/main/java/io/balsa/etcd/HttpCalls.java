@@ -200,8 +200,13 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         }
 
         void start(final Q request) {
-            listener.onRequest(request);
-            listener.onLastRequest();
+            try {
+                listener.onRequest(request);
+                listener.onLastRequest();
+            } catch (final StatusRuntimeException e) {
+                end(e.getStatus());
+                cancel();
+            }
         }
 
         void cancel() {

@@ -31,6 +31,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
@@ -275,6 +276,24 @@ final class GatewayTest {
         }
     }
 
+    @EnabledIfSystemProperty(named = "balsa.thorough", matches = "true")
+    @Test
+    void shouldRejectATransactionWithTooManyOperations() {
+        try (GatewayNode node = GatewayNode.start(folder);
+                ApiClient client = new ApiClient(node.port())) {
+            final RequestOp read =
+                    RequestOp.newBuilder().setRequestRange(range("key")).build();
+            final TxnRequest most = TxnRequest.newBuilder()
+                    .addAllSuccess(Collections.nCopies(128, read))
+                    .build();
+
+            assertThat(client.kv().txn(most).getResponsesCount()).isEqualTo(128);
+            assertThatThrownBy(() ->
+                            client.kv().txn(most.toBuilder().addSuccess(read).build()))
+                    .hasMessage("INVALID_ARGUMENT: etcdserver: too many operations in txn request");
+        }
+    }
+
     @Test
     void shouldServeJsonOnTheSamePort() throws Exception {
         try (GatewayNode node = GatewayNode.start(folder)) {
@@ -288,6 +307,11 @@ final class GatewayTest {
                     .isEqualTo("400 {\"error\":\"etcdserver: key is not provided\",\"message\":\"etcdserver: key is not"
                             + " provided\",\"code\":3}");
             assertThat(post(node, "kv/range", "[")).startsWith("400 ");
+            assertThat(send(HttpRequest.newBuilder(uri(node, "/v3/lease/keepalive"))
+                            .header("Authorization", "token.1")
+                            .POST(HttpRequest.BodyPublishers.ofString("{\"ID\":1}"))
+                            .build()))
+                    .startsWith("401 {\"error\":\"etcdserver: invalid auth token\"");
             assertThat(post(node, "nothing", "{}")).startsWith("404 ");
             assertThat(send(HttpRequest.newBuilder(uri(node, "/health")).build()))
                     .isEqualTo("200 {\"health\":\"true\",\"reason\":\"\"}");
