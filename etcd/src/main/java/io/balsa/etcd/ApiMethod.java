@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,14 @@ record ApiMethod<Q extends Record, A extends Record>(
     /** Adds an older path of the method in the JSON API. */
     ApiMethod<Q, A> alsoAt(final String path) {
         return new ApiMethod<>(name, kind, List.of(paths.get(0), path), requestType, answerType, handler);
+    }
+
+    /** Adds a check before each call. The check rejects a call with an exception that contains the status. */
+    ApiMethod<Q, A> checking(final Consumer<ApiCall<?>> check) {
+        return new ApiMethod<>(name, kind, paths, requestType, answerType, call -> {
+            check.accept(call);
+            return handler.apply(call);
+        });
     }
 
     /** Calls the handler only after the last request. An earlier answer would make the client reset the stream. */

@@ -66,7 +66,7 @@ public final class EtcdGateway implements KvGateway {
     /** A gateway with its port and its access to the store. */
     static final class Running implements AutoCloseable {
         private final NodeStoreAccess store;
-        /** Runs blocking tasks: changes of the members and of the rights, and logins. */
+        /** Runs blocking tasks: changes of the members and of the rights, logins, snapshots and hashes. */
         private final ExecutorService changes =
                 Executors.newFixedThreadPool(MAX_THREADS, new DefaultThreadFactory("balsa-etcd-changes", true));
 
@@ -84,7 +84,8 @@ public final class EtcdGateway implements KvGateway {
                     query -> store.asGateway().query(query, ReadMode.LOCAL).join(), MAX_WATCH_PAUSE_MS);
             stateMachine.allowWatchLag(WATCH_LAG_BYTES);
             stateMachine.listen(revision -> hub.wake());
-            final WatchService watches = new WatchService(node, store, stateMachine, hub, headers, settings);
+            final LeaderAbsence absence = new LeaderAbsence(node);
+            final WatchService watches = new WatchService(absence, store, stateMachine, hub, headers, settings);
             final List<ApiMethod<?, ?>> methods = new ArrayList<>();
             methods.addAll(new KvService(store, headers, settings.maxTxnOperations()).methods());
             methods.addAll(watches.methods());
@@ -94,6 +95,7 @@ public final class EtcdGateway implements KvGateway {
             methods.addAll(new AuthService(store, stateMachine, headers, changes).methods());
             methods.addAll(cluster.methods());
             methods.addAll(new MaintenanceService(node, store, headers, cluster, changes).methods());
+            methods.replaceAll(method -> method.checking(absence::check));
             // Use few threads: the node needs processors, too, and a busy thread needs fewer wake-ups.
             final int threads = Math.min(MAX_THREADS, (Runtime.getRuntime().availableProcessors() + 1) / 2);
             final InetSocketAddress address =
@@ -107,7 +109,11 @@ public final class EtcdGateway implements KvGateway {
                                 + e.getMessage() + "; choose another etcd.port",
                         e);
             }
-            ticks = timer.scheduleAtFixedRate(watches::tick, 1, 1, TimeUnit.SECONDS);
+            final Runnable tick = () -> {
+                absence.tick();
+                watches.tick();
+            };
+            ticks = timer.scheduleAtFixedRate(tick, 1, 1, TimeUnit.SECONDS);
             changes.execute(store::keepHistory);
         }
 

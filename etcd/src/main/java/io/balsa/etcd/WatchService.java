@@ -4,7 +4,6 @@ import io.balsa.etcd.WatchMessages.WatchRequest;
 import io.balsa.etcd.WatchMessages.WatchResponse;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.KvWatchHub;
-import io.balsa.node.RaftNode;
 import io.grpc.MethodDescriptor;
 import java.util.List;
 import java.util.Set;
@@ -16,10 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Threading: {@link #tick} is called by one thread, and all other methods by any thread.
  */
 final class WatchService {
-    /** If the node knows no leader for this many seconds, it ends the streams that need a leader. Their clients then try another node. */
-    private static final int LEADER_TIMEOUT_S = 3;
-
-    private final RaftNode node;
+    private final LeaderAbsence absence;
     private final StoreAccess access;
     private final KvStateMachine store;
     private final KvWatchHub hub;
@@ -27,16 +23,15 @@ final class WatchService {
     private final EtcdSettings settings;
     private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
     private long seconds;
-    private long leaderSeenS;
 
     WatchService(
-            final RaftNode node,
+            final LeaderAbsence absence,
             final StoreAccess access,
             final KvStateMachine store,
             final KvWatchHub hub,
             final Headers headers,
             final EtcdSettings settings) {
-        this.node = node;
+        this.absence = absence;
         this.access = access;
         this.store = store;
         this.hub = hub;
@@ -73,14 +68,11 @@ final class WatchService {
      */
     void tick() {
         seconds++;
-        if (node.status().leaderId() != 0) {
-            leaderSeenS = seconds;
-        }
         streams.forEach(WatchStream::answerProgress);
         if (seconds % settings.progressIntervalS() == 0) {
             streams.forEach(WatchStream::notifyProgress);
         }
-        if (seconds - leaderSeenS >= LEADER_TIMEOUT_S) {
+        if (absence.isLeaderLost()) {
             streams.forEach(WatchStream::onLeaderLost);
         }
     }

@@ -20,6 +20,7 @@ import io.netty.handler.codec.http2.Http2Flags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,6 +123,32 @@ final class WaitingClientsTest {
             }
             client.open(id + 2, "Watch/Watch", "application/grpc", "grpc-timeout", "-1S");
             assertThat(client.result()).isEqualTo("13 malformed grpc-timeout: -1S");
+        }
+    }
+
+    @Test
+    void shouldRejectOnlyCallsThatNeedALeaderWhenThereIsNone() throws Exception {
+        final byte[] read = RawClient.framed(
+                RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build());
+        final List<GatewayNode> nodes = GatewayNode.cluster(folder, 2);
+        try (GatewayNode node = nodes.get(0);
+                ApiClient writer = new ApiClient(node.port());
+                RawClient client = new RawClient(node.port(), WINDOW)) {
+            try {
+                writer.kv().put(PutRequest.newBuilder().setKey(KEY).build());
+                client.open(1, "Watch/Watch", "application/grpc", "hasleader", "true");
+                send(client, WatchRequest.newBuilder().setCreateRequest(WatchCreateRequest.getDefaultInstance()));
+                assertThat(client.nextHeaders()).isEmpty();
+            } finally {
+                nodes.get(1).close();
+            }
+            assertThat(client.result()).isEqualTo("14 etcdserver: no leader");
+
+            client.open(3, "KV/Range", "application/grpc", "hasleader", "true");
+            client.send(DATA, Http2Flags.END_STREAM, 3, read);
+
+            assertThat(client.result()).isEqualTo("14 etcdserver: no leader");
+            assertThat(client.call(5, "KV/Range", read)).isEqualTo("0");
         }
     }
 
