@@ -117,6 +117,11 @@ public final class RaftStatus {
         return roles.isPromotable();
     }
 
+    /** Returns whether this node takes no part in elections for now, because it has recently heard from a leader or restarted. */
+    public boolean isBound() {
+        return roles.isBound();
+    }
+
     /**
      * Returns whether this node may vote. It may not vote while it lacks entries that it may have acknowledged, see
      * {@link RaftOutput#onEntriesLost}.

@@ -87,15 +87,23 @@ final class FirstElection {
     void tick(final Raft raft) {
         lookForLaterMembers(raft);
         if (isLeaderAwaited) {
-            if (raft.leaderId() != 0) {
+            if (hasHeardLeader(raft)) {
                 isLeaderAwaited = false;
                 setTimeout(raft, electionTicks);
             }
-        } else if (ticksLeft > 0 && (--ticksLeft == 0 || raft.leaderId() != 0 || areAllConnected())) {
+        } else if (ticksLeft > 0 && (--ticksLeft == 0 || hasHeardLeader(raft) || areAllConnected())) {
             ticksLeft = 0;
-            isLeaderAwaited = raft.leaderId() == 0 && Arrays.stream(laterIds).anyMatch(hasLog);
+            isLeaderAwaited = !hasHeardLeader(raft) && Arrays.stream(laterIds).anyMatch(hasLog);
             setTimeout(raft, isLeaderAwaited ? ENDLESS_TICKS : electionTicks);
         }
+    }
+
+    /**
+     * Returns whether this node has heard from a leader, even if a new term has begun since. The delay must then end. The node respects the
+     * lease of that leader for an election timeout, so with an endless timeout it would never vote again.
+     */
+    private static boolean hasHeardLeader(final Raft raft) {
+        return raft.leaderId() != 0 || raft.status().isBound();
     }
 
     private boolean areAllConnected() {

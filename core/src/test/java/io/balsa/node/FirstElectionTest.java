@@ -65,6 +65,21 @@ class FirstElectionTest {
     }
 
     @Test
+    void shouldEndTheWaitWhenTheLeaderIsGoneBeforeTheNextTick() {
+        final Raft raft = raft(RecoveredState.empty(Membership.ofVoters(1)));
+        final FirstElection election =
+                new FirstElection(config, raft, () -> nodeIds, nodeId -> true, nodeId -> nodeId == 3);
+        tick(raft, election, 1);
+
+        raft.onHeartbeat(3, 1, 0, 0);
+        raft.onVoteRequest(2, 2, false, true, 0, 5, 1);
+        tick(raft, election, maxElectionTicks);
+        raft.onVoteRequest(3, 3, false, false, 0, 5, 1);
+
+        assertThat(raft.status().votedFor()).isEqualTo(3);
+    }
+
+    @Test
     void shouldStartNoNewClusterWhenAnotherMemberHasALogAndElectionsTakeLong() {
         final NodeConfig slow = NodeConfig.builder()
                 .clusterId(7)
@@ -135,6 +150,7 @@ class FirstElectionTest {
                         .ticks(
                                 settings.getInt(NodeSetting.ELECTION_TICKS),
                                 settings.getInt(NodeSetting.HEARTBEAT_TICKS))
+                        .leaseDurationNs(LeadershipNotice.leaseNs(settings))
                         .build(),
                 state);
     }
