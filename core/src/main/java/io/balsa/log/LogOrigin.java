@@ -159,9 +159,10 @@ public final class LogOrigin {
     }
 
     /**
-     * Handles entries from another leader that were written to the log.
+     * Handles entries from another leader, just before they are written to the log. If they belong to another log than an awaited snapshot,
+     * the snapshot is discarded. It could otherwise match one of these entries by index and term, and be loaded at the next start.
      *
-     * @param firstIndex index of the first one; any previous entries from this index on were removed
+     * @param firstIndex index of the first one; any previous entries from this index on are removed
      * @param frames holds the entries from {@code offset} to {@code endOffset}
      */
     public void onEntriesWritten(
@@ -181,6 +182,9 @@ public final class LogOrigin {
                 }
             }
             frameOffset += EntryFrame.align(EntryFrame.length(frames, frameOffset));
+        }
+        if (isOtherThanAwaited(origin)) {
+            beforeOtherLog.run();
         }
     }
 

@@ -149,8 +149,8 @@ final class AppendMessages {
         }
         final int skippedCount = (int) (firstIndex - prevIndex - 1);
         final int from = entries.offsetAfter(skippedCount);
-        log.appendFrames(firstIndex, entryCount - skippedCount, entries.buffer(), from, entries.endOffset() - from);
         origins.onEntriesWritten(firstIndex, entries.buffer(), from, entries.endOffset());
+        log.appendFrames(firstIndex, entryCount - skippedCount, entries.buffer(), from, entries.endOffset() - from);
         if (entries.holdMembership()) {
             tellMemberships(firstIndex, from);
         }

@@ -24,7 +24,7 @@ public interface OriginRules {
      */
     default void onStatement(final int from, final Origin origin, final boolean isCommitted, final long unseenIndex) {}
 
-    /** Called after entries were written to the log. They have replaced any old entries from the first index on. */
+    /** Called just before entries are written to the log. They replace any old entries from the first index on. */
     default void onEntriesWritten(
             final long firstIndex, final DirectBuffer frames, final int offset, final int endOffset) {}
 
