@@ -38,7 +38,6 @@ final class StoryCluster {
     private final SimScheduler scheduler = new SimScheduler();
     private final OriginChecker checker = new OriginChecker();
     private final List<StoryNode> nodes = new ArrayList<>();
-    private final UnsafeBuffer entry = new UnsafeBuffer(new byte[ENTRY_BYTES]);
     private final SimRandom random;
     private final OrderedNetwork network;
     private final SimTcp tcp;
@@ -138,6 +137,11 @@ final class StoryCluster {
 
     /** Appends entries on a leader. They all differ, and have no effect: each one closes a session that does not exist. */
     void append(final int leaderId, final long count) {
+        append(leaderId, count, ENTRY_BYTES);
+    }
+
+    void append(final int leaderId, final long count, final int payloadBytes) {
+        final UnsafeBuffer entry = new UnsafeBuffer(new byte[payloadBytes]);
         for (int i = 0; i < count; i++) {
             new SessionCloseEntryEncoder()
                     .wrapAndApplyHeader(entry, 0, new MessageHeaderEncoder())

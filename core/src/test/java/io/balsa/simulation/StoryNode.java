@@ -90,6 +90,10 @@ final class StoryNode {
         config.set(setting, value);
     }
 
+    void firstMembers(final int... nodeIds) {
+        config.firstMembers(nodeIds);
+    }
+
     void neverSync() {
         config.syncPolicy(SyncPolicy.NEVER);
     }

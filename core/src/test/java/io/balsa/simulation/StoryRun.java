@@ -46,6 +46,8 @@ final class StoryRun {
             new Story("received snapshot not synced", DiskStories::receivedSnapshotIsNotSynced),
             new Story("no name for a segment", DiskStories::nextSegmentGetsNoName),
             new Story("damaged record of a peer", DiskStories::recordOfAPeerIsDamaged),
+            new Story("snapshot of an old log", EmptyNodeStories::snapshotMeetsAnotherLog),
+            new Story("awaited leader replaced", EmptyNodeStories::awaitedLeaderIsReplacedAtOnce),
             new Story("stalled handshakes", Stories::handshakesStall));
 
     private final long seed;

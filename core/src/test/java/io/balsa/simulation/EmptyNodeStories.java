@@ -1,0 +1,94 @@
+package io.balsa.simulation;
+
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.disk.SimDisk;
+import io.balsa.node.NodeSetting;
+import io.balsa.simulation.StoryNode.Part;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/** Stories about a node that has no log yet. After each one, the cluster must agree again. */
+final class EmptyNodeStories {
+    /** Time for a few round trips and ticks, less than an election timeout. */
+    private static final int MOMENT_MS = 30;
+    /** After this many entries, node 1 has one snapshot, and has deleted its first segment. */
+    private static final int ENTRIES = 3 * StoryNode.SNAPSHOT_ENTRIES / 2;
+    /** {@link #ENTRIES} of this length fit into one message. */
+    private static final int SHORT_BYTES = 64;
+
+    private EmptyNodeStories() {}
+
+    /**
+     * Node 5 stores a snapshot of an old log just after it has received the first entries of a new log. Both logs have the same term at the
+     * index of the snapshot. The node stops before it applies an entry.
+     */
+    static void snapshotMeetsAnotherLog(final StoryCluster cluster) {
+        final StoryNode late = cluster.node(5);
+        late.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        cluster.start(1, 2, 3);
+        cluster.elect(1, 2, 3, 5);
+        cluster.commit(1, ENTRIES, 2, 3);
+        late.pause(Part.SNAPSHOTS);
+        late.start();
+        cluster.await("node 5 awaits a snapshot", () -> late.raft().pendingSnapshotIndex() > 0);
+        late.running().doSnapshotWork();
+        cluster.pass(MOMENT_MS);
+        IntStream.of(1, 2, 3).forEach(id -> empty(cluster, id));
+        late.pause(Part.SYNCS);
+        cluster.start(2, 3, 4);
+        cluster.elect(2, 3, 4, 5);
+        cluster.append(2, ENTRIES, SHORT_BYTES);
+
+        cluster.await("node 5 has the new entries", () -> late.raft().lastIndex() >= ENTRIES);
+        late.resume();
+        late.pause(Part.SYNCS);
+        cluster.await("the transfer ends", () -> late.raft().pendingSnapshotIndex() == 0);
+        late.stop();
+        late.resume();
+        late.start();
+
+        SimViolation.require(
+                late.running().appliedIndex() == 0, OriginChecker.ONE_LOG, "node=5 has the state of another origin");
+        cluster.commit(2, 1, 3, 4, 5);
+    }
+
+    /**
+     * Node 3 starts late, and waits for the leader of the log that node 4 reports. Between two ticks, it hears that leader and votes for a
+     * successor. The successor fails, so the next election needs node 3.
+     */
+    static void awaitedLeaderIsReplacedAtOnce(final StoryCluster cluster) {
+        final StoryNode first = cluster.node(1);
+        final StoryNode late = cluster.node(3);
+        IntStream.of(1, 2, 3, 4, 5).forEach(id -> cluster.node(id).firstMembers(1, 2, 3));
+        cluster.start(1, 2, 4, 5);
+        cluster.elect(1, 2, 4, 5);
+        cluster.commit(1, 1, 2);
+        final CompletableFuture<?> addition = first.running()
+                .node()
+                .changeMembership(MembershipChange.builder().addLearner(4).build());
+        cluster.await("node 4 is a member", addition::isDone);
+        cluster.commit(1, cluster.random().between(1, 20), 2, 4);
+        IntStream.of(4, 5).forEach(id -> cluster.network().hold(id, 3, false));
+        late.start();
+        cluster.pass(MOMENT_MS);
+
+        late.pause(Part.DUTY_CYCLE);
+        IntStream.of(1, 2).forEach(id -> cluster.network().hold(id, 3, false));
+        cluster.network().hold(2, 1, true);
+        final CompletableFuture<?> unused = first.running().node().transferLeadership(2);
+        cluster.pass(MOMENT_MS);
+        late.resume();
+        cluster.await("node 3 votes for node 2", () -> late.raft().votedFor() == 2);
+        cluster.node(2).stop();
+        cluster.await("node 1 steps down", () -> !first.isLeader());
+
+        cluster.connectOnly(1, 3);
+        cluster.await("a leader is elected", () -> first.isLeader() || late.isLeader());
+        cluster.commit(first.isLeader() ? 1 : 3, 1, 1, 3);
+    }
+
+    private static void empty(final StoryCluster cluster, final int nodeId) {
+        cluster.node(nodeId).stop();
+        cluster.node(nodeId).use(new SimDisk(), nodeId);
+    }
+}
