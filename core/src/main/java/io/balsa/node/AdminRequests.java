@@ -132,12 +132,19 @@ final class AdminRequests {
         return !requests.isEmpty();
     }
 
-    /** Starts the new requests. */
+    /**
+     * Starts the new requests. Requests that arrive meanwhile wait for the next cycle. The callback of a rejected request may repeat that
+     * request, and this cycle would then never end.
+     */
     int doWork() {
         int work = memberships.confirm();
-        for (Request request = requests.poll(); request != null; request = requests.poll()) {
-            request.begin().run();
-            work++;
+        for (int count = requests.size(); count > 0; count--) {
+            final Request request = requests.poll();
+            // A callback may have closed the node, which empties the queue.
+            if (request != null) {
+                request.begin().run();
+                work++;
+            }
         }
         return work + memberships.admit();
     }

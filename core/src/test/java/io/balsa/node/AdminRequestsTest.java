@@ -56,4 +56,32 @@ class AdminRequestsTest {
             assertThat(change).isCompletedWithValue(leave.join());
         }
     }
+
+    /** The second change is rejected until the first one is applied, and that needs further duty cycles. */
+    @Test
+    void shouldKeepWorkingWhenACallbackRepeatsARejectedRequest() {
+        try (RaftNode node = launchAlone()) {
+            run(node, () -> node.appliedIndex() > 0);
+            final int[] attemptsInCycle = {0};
+
+            final CompletableFuture<Membership> first = addLearner(node, 2, attemptsInCycle);
+            final CompletableFuture<Membership> second = addLearner(node, 3, attemptsInCycle);
+            run(node, () -> {
+                attemptsInCycle[0] = 0;
+                return first.isDone() && second.isDone();
+            });
+
+            assertThat(second.join().learners()).containsExactly(2, 3);
+        }
+    }
+
+    /** Repeats a rejected request. Gives up if the duty cycle does not end. */
+    private static CompletableFuture<Membership> addLearner(
+            final RaftNode node, final int nodeId, final int[] attemptsInCycle) {
+        return node.changeMembership(
+                        MembershipChange.builder().addLearner(nodeId).build())
+                .exceptionallyCompose(failure -> ++attemptsInCycle[0] > 100
+                        ? CompletableFuture.failedFuture(failure)
+                        : addLearner(node, nodeId, attemptsInCycle));
+    }
 }
