@@ -67,6 +67,8 @@ final class LogManifest implements AutoCloseable {
     private long durableIndex;
     /** The {@link #durableIndex} stored in the slots. */
     private long storedIndex;
+    /** The {@link #firstSegment} stored in the slots. The two differ after a failed write. */
+    private long storedFirstSegment;
 
     private final UnsafeBuffer noteSource = new UnsafeBuffer(ByteBuffer.allocateDirect(2 * Long.BYTES));
     private final FrameChecksum noteChecksum = new FrameChecksum();
@@ -167,6 +169,7 @@ final class LogManifest implements AutoCloseable {
             throw Damage.at(file.path(), 0, "where the log begins and ends", "two slots that fail their checksums");
         }
         storedIndex = durableIndex;
+        storedFirstSegment = firstSegment;
         foundWord = file.readWord();
         if (isOfNow(foundWord)) {
             durableIndex = storedIndex + (foundWord & RISE_MASK);
@@ -191,9 +194,9 @@ final class LogManifest implements AutoCloseable {
         }
     }
 
-    /** Returns the number of the first segment of the log; files with lower numbers are leftovers. */
+    /** Returns the durable number of the first segment of the log. Files with lower numbers are leftovers, and may be deleted. */
     synchronized long firstSegment() {
-        return firstSegment;
+        return storedFirstSegment;
     }
 
     /** Returns the number of the last segment that was created, including the spare; its file must exist. */
@@ -331,6 +334,7 @@ final class LogManifest implements AutoCloseable {
         } while (isOfNow(foundWord));
         encode();
         file.writeBoth(record);
+        storedFirstSegment = firstSegment;
         unforced = false;
     }
 

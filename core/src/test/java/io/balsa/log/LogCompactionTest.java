@@ -55,6 +55,28 @@ class LogCompactionTest {
         }
     }
 
+    /** The segment thread may do a step before it learns that the log has failed. */
+    @Test
+    void shouldKeepCompactedFilesWhenAResetCannotBeStored() {
+        final SegmentedLog log = newLog(disk);
+        append(log, 50, 1, 1000);
+        log.force();
+        prepareAll(log);
+        log.compactPrefix(23);
+        log.reuseFiles(false);
+        disk.failWriteTo(LogManifest.FILE_NAME);
+        disk.whenRefusing((fault, path) -> {
+            log.prepare();
+            log.prepare();
+        });
+
+        assertThatThrownBy(() -> log.reset(100, 2)).hasMessageContaining("log reset failed");
+
+        try (SegmentedLog found = open(disk.afterPowerCut(Survival.ALL, new Random(1)))) {
+            assertThat(read(found)).hasSize(50);
+        }
+    }
+
     @Test
     void shouldCountWholeSegmentsWhenFindingTheFirstIndexWithinASize() {
         try (SegmentedLog log = newLog(disk)) {
