@@ -57,7 +57,8 @@ record SuffixCut(long fromIndex, int fromOffset) {
 
     /**
      * Renames the file of a removed segment, so that it can become the spare. Deletes the file if that fails: on a full disk, the new name
-     * may need space, and the cut must still end.
+     * may need space, and the cut must still end. The log then holds no room for the entries that replace the removed ones. If it cannot
+     * create a segment for them, the node stops.
      *
      * @return whether the file was kept
      */
