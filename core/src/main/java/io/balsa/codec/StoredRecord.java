@@ -67,13 +67,17 @@ public final class StoredRecord {
         return true;
     }
 
+    /** Returns whether the record is undamaged. */
+    public boolean isIntact() {
+        final int length = WireFrame.length(buffer, 0);
+        return length >= LEAST_LENGTH
+                && length <= LENGTH
+                && WireFrame.isValid(buffer, 0, length - WireFrame.HEADER_LENGTH, checksum);
+    }
+
     /** Returns whether the record is undamaged and contains a message of this type. */
     public boolean holds(final int templateId, final MessageHeaderDecoder header) {
-        final int length = WireFrame.length(buffer, 0);
-        if (length < LEAST_LENGTH || length > LENGTH) {
-            return false;
-        }
-        if (!WireFrame.isValid(buffer, 0, length - WireFrame.HEADER_LENGTH, checksum)) {
+        if (!isIntact()) {
             return false;
         }
         header.wrap(buffer, MESSAGE_OFFSET);

@@ -65,7 +65,7 @@ record OriginMark(Origin origin, boolean isAwaited) {
         try (TwoSlotFile file = TwoSlotFile.openToRead(disk, path)) {
             final StoredRecord record = new StoredRecord();
             final MessageHeaderDecoder header = new MessageHeaderDecoder();
-            // Slot 0 is written first, so if it is intact, it is at least as new as slot 1.
+            // If slot 0 is intact, it is at least as new as the last complete write.
             for (int slot = 0; slot < TwoSlotFile.SLOTS; slot++) {
                 file.read(slot, record);
                 if (record.holds(OriginMarkDecoder.TEMPLATE_ID, header)) {

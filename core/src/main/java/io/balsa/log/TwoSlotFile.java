@@ -24,7 +24,8 @@ import java.nio.file.Path;
  *
  * <p>{@link #writeBoth} writes slot 0, syncs, and then writes slot 1. If a crash damages the slot being written, the other slot still has
  * the new record or the previous one. After a complete write, both slots are equal, so later damage to one slot loses nothing. The owner
- * defines the content of the record, and which of two records is newer.
+ * defines the content of the record, and which of two records is newer. If slot 1 was found damaged, the next write begins with that slot,
+ * because slot 0 is then the only copy.
  *
  * <p>A slot that could not be read is written as a whole page. For slot 1, this also sets the {@link #word} to zero. For a write of less
  * than a page, the kernel would first read the page, and that read would fail again. So read both slots before the first write.
@@ -46,6 +47,8 @@ final class TwoSlotFile implements AutoCloseable {
     private final DiskFile file;
     /** The slot that the disk could not read, or {@link #NONE}. */
     private int lostSlot = NONE;
+    /** The slot with which the next {@link #writeBoth} begins. */
+    private int firstSlot;
 
     private TwoSlotFile(final DiskFile file) {
         this.file = file;
@@ -115,7 +118,7 @@ final class TwoSlotFile implements AutoCloseable {
     }
 
     /**
-     * Copies a slot into a record, without checking its content. If the disk cannot read the slot, the record is empty, so the owner treats
+     * Copies a slot into a record, even if it is damaged. If the disk cannot read the slot, the record is empty, so the owner treats
      * it as damaged and uses the other slot.
      *
      * @throws io.balsa.disk.StorageException if the other slot cannot be read either
@@ -129,6 +132,9 @@ final class TwoSlotFile implements AutoCloseable {
             }
             lostSlot = slot;
             record.clear();
+        }
+        if (!record.isIntact()) {
+            firstSlot = slot;
         }
     }
 
@@ -168,10 +174,11 @@ final class TwoSlotFile implements AutoCloseable {
 
     /** Durably replaces both slots, one after the other. */
     void writeBoth(final StoredRecord record) throws IOException {
-        for (int slot = 0; slot < SLOTS; slot++) {
-            write(slot, record);
+        for (int i = 0; i < SLOTS; i++) {
+            write((firstSlot + i) % SLOTS, record);
             force();
         }
+        firstSlot = 0;
     }
 
     /** Closes the file without a sync. */

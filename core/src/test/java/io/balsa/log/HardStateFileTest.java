@@ -11,6 +11,7 @@ import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,6 +157,25 @@ class HardStateFileTest {
         try (HardStateFile found = open(disk)) {
             assertThat(found.term()).isEqualTo(5);
             assertThat(found.votedFor()).isEqualTo(3);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldLoseNothingWhenAPowerCutDestroysTheFirstWriteAfterDamage(final int slot) {
+        store(9, 2);
+        disk.damage(FILE, slot * SLOT_LENGTH, new byte[SLOT_LENGTH]);
+        final byte[] before = disk.contentOf(FILE);
+        disk.cutPowerAfter(1);
+        assertThatThrownBy(() -> open(disk)).isInstanceOf(PowerCut.class);
+        final SimDisk after = disk.afterPowerCut(Survival.ALL, new Random(1));
+        final int writtenSlot = Arrays.mismatch(before, after.contentOf(FILE)) / SLOT_LENGTH;
+
+        after.damage(FILE, writtenSlot * SLOT_LENGTH, new byte[SLOT_LENGTH]);
+
+        try (HardStateFile found = open(after)) {
+            assertThat(found.term()).isEqualTo(9);
+            assertThat(found.votedFor()).isEqualTo(2);
         }
     }
 
