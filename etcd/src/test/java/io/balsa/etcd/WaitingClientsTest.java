@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +85,37 @@ final class WaitingClientsTest {
                 writer.kv().put(PutRequest.newBuilder().setKey(KEY.concat(KEY)).build());
             }
             assertThat(next(client).getHeader().getRevision()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void shouldReportTheProgressOfAnIdleWatchWhenItAsksForNotices() throws Exception {
+        final Properties settings = new Properties();
+        settings.setProperty("etcd.watch.progress.s", "1");
+        try (GatewayNode node = GatewayNode.start(folder, settings);
+                ApiClient writer = new ApiClient(node.port());
+                RawClient client = new RawClient(node.port(), 1 << 16)) {
+            writer.kv().put(PutRequest.newBuilder().setKey(KEY.concat(KEY)).build());
+            client.open(1, "Watch/Watch");
+            create(client, KEY, 0);
+            send(
+                    client,
+                    WatchRequest.newBuilder()
+                            .setCreateRequest(
+                                    WatchCreateRequest.newBuilder().setKey(KEY).setProgressNotify(true)));
+            final long id = next(client).getWatchId();
+
+            final long revision = writer.kv()
+                    .put(PutRequest.newBuilder().setKey(KEY.concat(KEY)).build())
+                    .getHeader()
+                    .getRevision();
+
+            for (long progress = 0; progress < revision; ) {
+                final WatchResponse notice = next(client);
+                assertThat(notice.getWatchId()).isEqualTo(id);
+                assertThat(notice.getEventsList()).isEmpty();
+                progress = notice.getHeader().getRevision();
+            }
         }
     }
 
