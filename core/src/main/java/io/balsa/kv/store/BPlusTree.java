@@ -40,7 +40,7 @@ public final class BPlusTree implements AutoCloseable {
         this(new StorePages());
     }
 
-    /** Creates an empty map in the memory of a store. */
+    /** Creates an empty map that shares the given memory with the other parts of a store. */
     BPlusTree(final StorePages memory) {
         this.memory = memory;
         pages = memory.pages();
@@ -55,7 +55,9 @@ public final class BPlusTree implements AutoCloseable {
         return size;
     }
 
-    /** Returns the sum of the versions of all entries. The sum is a cheap way to check whether two maps had the same changes. */
+    /**
+     * Returns the sum of the versions of all entries. The sum is a cheap way to check whether the same changes were applied to two maps.
+     */
     long versionSum() {
         return versionSum;
     }
@@ -173,8 +175,8 @@ public final class BPlusTree implements AutoCloseable {
     }
 
     /**
-     * Sets the value of the key that {@link #seek} was called with. If the old value is in a chain, this chain is not freed: the caller now
-     * owns it.
+     * Sets the value of the key that {@link #seek} was called with. If the old value is in a {@code ValueChain}, this chain is not freed:
+     * the caller now owns it.
      */
     void set(
             final DirectBuffer key,
@@ -193,7 +195,8 @@ public final class BPlusTree implements AutoCloseable {
         }
         final int inlineLength = inline ? valueLength : 0;
         if (found && SlottedPage.hasPayload(path.leaf(), path.slot(), LeafEntry.HEADER_LENGTH + inlineLength)) {
-            // The usual update: the entry stays where it is, and the page needs no other change.
+            // The common case: the entry keeps its length. So it is overwritten in place, and the page needs no other
+            // change.
             final UnsafeBuffer leaf = writableLeaf();
             final int payload = payload();
             LeafEntry.put(leaf, payload, head, valueLength, chain);
@@ -230,7 +233,10 @@ public final class BPlusTree implements AutoCloseable {
         return previous;
     }
 
-    /** Appends bytes to the value of the key that {@link #seek} was called with. An existing chain is extended, not replaced. */
+    /**
+     * Appends bytes to the value of the key that {@link #seek} was called with. If the value is in a {@code ValueChain}, this chain is
+     * extended, not replaced.
+     */
     void extend(
             final DirectBuffer key,
             final int keyOffset,
@@ -272,7 +278,10 @@ public final class BPlusTree implements AutoCloseable {
         }
     }
 
-    /** Removes the current entry, which must exist. If its value is in a chain, this chain is not freed: the caller now owns it. */
+    /**
+     * Removes the current entry, which must exist. If its value is in a {@code ValueChain}, this chain is not freed: the caller now owns
+     * it.
+     */
     void take() {
         versionSum -= version();
         SlottedPage.remove(writableLeaf(), path.slot());
@@ -290,7 +299,7 @@ public final class BPlusTree implements AutoCloseable {
         return entryOffset;
     }
 
-    /** Sets the place of the current entry's last change: the position of that change in the history. */
+    /** Stores in the current entry where its last change is in the history. {@code ChangeLog} calls this position a place. */
     void change(final long place) {
         final UnsafeBuffer leaf = writableLeaf();
         LeafEntry.change(leaf, payload(), place);
@@ -338,7 +347,9 @@ public final class BPlusTree implements AutoCloseable {
         return balance;
     }
 
-    /** Makes the leaf writable, with room for a value of the given length in the current entry. Returns the offset of its payload. */
+    /**
+     * Makes the leaf writable, with room for a value of the given length in the current entry. Returns the offset of the entry's payload.
+     */
     private int claim(final DirectBuffer key, final int offset, final int length, final int inlineLength) {
         final int payloadLength = LeafEntry.HEADER_LENGTH + inlineLength;
         if (found) {
@@ -356,7 +367,7 @@ public final class BPlusTree implements AutoCloseable {
         return cells.insert(writableLeaf(), path.slot(), key, offset, length, payloadLength);
     }
 
-    /** Ends a change: merges pages that have become too empty. */
+    /** Ends a change: merges pages that are now less than half full. */
     private void endChange() {
         balance.merge(path);
         found = false;

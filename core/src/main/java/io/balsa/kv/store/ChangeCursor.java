@@ -68,7 +68,10 @@ public final class ChangeCursor {
         return ChangeLayout.keyLength(page, offset);
     }
 
-    /** Returns whether the key existed before the change, and the revision before the change can still be read. */
+    /**
+     * Returns whether the record before the change is available. It is available if the key existed then, and that revision is not
+     * compacted.
+     */
     public boolean hasBefore() {
         return ChangeLayout.has(page, offset, ChangeLayout.HAS_BEFORE) && revision() > store.compactedRevision();
     }

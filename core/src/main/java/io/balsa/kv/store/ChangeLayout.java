@@ -17,12 +17,13 @@ import org.agrona.MutableDirectBuffer;
  * </pre>
  *
  * <p>All fields are little endian. {@code previous} is the place (the position in the log of changes) of the key's previous change.
- * {@code jump} is the place of an earlier change of the same key. {@code span} says how many changes of the key that jump goes back. If the
- * change replaced a {@link LeafEntry}, that entry follows.
+ * {@code jump} is the place of an earlier change of the same key. {@code span} is the distance of that jump, counted in changes of this
+ * key. If the change replaced a {@link LeafEntry}, that entry follows the key.
  *
- * <p>The jumps are skip pointers that speed up the search for a change. To choose its jump, a change follows two jumps from the previous
- * change. If both have the same span, the change jumps directly to the end of the second one. Otherwise, the change jumps to the previous
- * change. Changes in the last page always jump to the previous change. So a search among n changes of a key needs about log n steps.
+ * <p>The jumps are skip pointers that speed up the search for a change. To choose the jump of a change, the store starts at the key's
+ * previous change and follows two jumps. If both have the same span, the new jump points to the target of the second jump. Otherwise, it
+ * points to the previous change. In the newest page of the log, all jumps point to the previous change. With these jumps, a search among n
+ * changes of a key needs about log n steps.
  *
  * <p>Threading: stateless. Ownership: the caller keeps the buffers.
  */
@@ -50,7 +51,10 @@ final class ChangeLayout {
         return length(keyLength(page, offset), entryLength);
     }
 
-    /** Writes everything before the key. The jump points to the previous change of the key. */
+    /**
+     * Writes the header of a change, which is everything before the key. The field {@code jump} initially points to the previous change of
+     * the key.
+     */
     static void put(
             final MutableDirectBuffer page,
             final int offset,
@@ -98,7 +102,7 @@ final class ChangeLayout {
         return (flags(page, offset) & flag) != 0;
     }
 
-    /** Returns the offset of the {@link LeafEntry} before the change. */
+    /** Returns the offset of the {@link LeafEntry} that this change has replaced. */
     static int before(final DirectBuffer page, final int offset) {
         return offset + HEADER_LENGTH + keyLength(page, offset);
     }

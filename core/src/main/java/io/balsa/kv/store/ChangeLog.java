@@ -27,14 +27,14 @@ final class ChangeLog {
     static final long END = Long.MAX_VALUE;
 
     /**
-     * Marks a value whose chain is not known yet while a snapshot is loaded. The chain belongs to the next value of the key, see
-     * {@link ChangeLayout#SHARES_VALUE}.
+     * Placeholder for the {@code ValueChain} of an old value, used while a snapshot is loaded. The old value shares the chain of the key's
+     * next value, see {@link ChangeLayout#SHARES_VALUE}.
      */
     static final int UNKNOWN_CHAIN = -1;
 
     /**
-     * A page counts as full when its changes, including their large values, reach this length. Otherwise, discarding one page could remove
-     * a lot of history.
+     * A page counts as full when its changes, including their large values, reach this length in bytes. Without this limit, discarding one
+     * page could remove a lot of history.
      */
     private static final int MOST_BYTES = 256 << 10;
 
@@ -42,9 +42,9 @@ final class ChangeLog {
     private static final int OFFSET_MASK = PageLayout.PAGE_LENGTH - 1;
 
     private final PageArena arena;
-    /** Ring of pages, by number. */
+    /** Ring buffer with the summary of each page, indexed by page number. */
     private ChangePage[] pages = newPages(16);
-    /** Page numbers. They start at 1, so that {@link #NONE} is not a place. */
+    /** Page numbers. They start at 1, so that no change has the place {@link #NONE}. */
     private long oldest = 1;
 
     private long firstKept = 1;
@@ -117,9 +117,9 @@ final class ChangeLog {
     }
 
     /**
-     * Adds the jumps to the changes of a full page. Before this call, each change jumps to the previous change of its key. To find a jump,
-     * the store must read two earlier changes, which are often not in a cache. For a whole page, the processor can load these changes in
-     * parallel. During a single put, the processor would have to wait for each load.
+     * Computes the jumps (skip pointers) for all changes of a full page. Before this call, each jump points to the key's previous change.
+     * To compute a jump, the store must read two earlier changes, which are often not in the CPU cache. For a whole page, the processor can
+     * load these changes in parallel. If each put computed its own jump, the processor would have to wait for each load.
      */
     private void addJumps(final ChangePage full) {
         final UnsafeBuffer page = arena.writable(full.id);
@@ -167,7 +167,7 @@ final class ChangeLog {
         return page(oldest);
     }
 
-    /** Returns the bytes of all changes that follow the oldest forgotten page, including their large values. */
+    /** Returns the total length in bytes of all changes that follow the oldest forgotten page, including their large values. */
     long bytesAfterForgotten() {
         return keptBytes + forgottenBytes - forgotten().bytes;
     }
@@ -226,10 +226,10 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the first change of a key at or after a bound.
+     * Returns the place of a key's first change at or after the place {@code bound}.
      *
      * @param last place of the key's last change, at or after the bound
-     * @param bound a place that is not released
+     * @param bound a place in a page whose memory is not released yet
      */
     long firstSince(final long bound, final long last) {
         long place = last;
@@ -263,8 +263,8 @@ final class ChangeLog {
     }
 
     /**
-     * Sets the chain of a change that shares its value. Then repeats this for the key's previous changes, as long as they share their
-     * value.
+     * Sets the {@code ValueChain} of the old value in a change that has the flag {@code SHARES_VALUE}. Then repeats this for the key's
+     * previous changes, as long as they have this flag.
      */
     void shareChain(final long last, final int chain) {
         long place = last;

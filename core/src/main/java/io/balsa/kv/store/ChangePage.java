@@ -14,7 +14,7 @@ final class ChangePage {
     long lastTimeMs;
     /** Length of the changes in bytes, including the large values that these changes own. */
     long bytes;
-    /** Whether the page has changes that need cleanup before the page can be freed. */
+    /** Whether the page has changes that need cleanup before the page is freed: deletes, or changes that own a large value. */
     boolean needsVisit;
 
     void open(final int pageId) {

@@ -19,7 +19,7 @@ final class EntryHead {
     /** Place of the last change in the {@link ChangeLog}, {@link ChangeLog#NONE} if that change was not recorded. */
     long change;
 
-    /** Describes a record that was written before changes had revisions. */
+    /** Sets the fields for a record that was written before the store started to count revisions. */
     EntryHead first(final long newVersion) {
         plain(newVersion);
         createRevision = RevisionStore.FIRST_REVISION;
@@ -28,7 +28,7 @@ final class EntryHead {
         return this;
     }
 
-    /** Describes an entry of a map that needs no revisions. */
+    /** Sets the fields for an entry that has only a version, and no revisions or lease. */
     EntryHead plain(final long newVersion) {
         version = newVersion;
         createRevision = 0;

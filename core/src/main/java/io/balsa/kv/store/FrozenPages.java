@@ -14,12 +14,12 @@ import java.util.List;
  * <p>Guarantees: no byte of these pages changes until {@link #release}:
  *
  * <ul>
- *   <li>This table is a copy, so the arena can extend its own table.
- *   <li>The arena never writes to the memory in this table. The arena gives a page new memory before the first write
+ *   <li>This object has a copy of the page table, so the arena can extend its own table.
+ *   <li>The arena never writes to the memory that the copied table refers to. The arena gives a page new memory before the first write
  *       ({@link PageArena#writable}), and also before it reuses a freed page.
  *   <li>The arena reuses the old memory only after it has seen {@link #isReleased}. This is a volatile read of a field that the reader
  *       sets after its last read.
- *   <li>If the arena is closed first, {@link #release} frees the memory.
+ *   <li>If the arena is closed before the snapshot is released, {@link #release} frees the memory.
  * </ul>
  */
 final class FrozenPages {
@@ -27,7 +27,7 @@ final class FrozenPages {
     private final int pageCount;
     /**
      * One flag per page number. It is set if the arena's page now uses other memory, or was free when the snapshot was taken. Only the
-     * arena's thread uses this.
+     * arena's thread uses this field.
      */
     private final BitSet apart;
 
@@ -76,7 +76,7 @@ final class FrozenPages {
         orphans.clear();
     }
 
-    /** Takes over the memory of a closed arena, and frees it on {@link #release}. Returns false if already released. */
+    /** Takes over the memory of a closed arena, and frees it on {@link #release}. Returns false if this snapshot is already released. */
     synchronized boolean adopt(final List<StateMemory> chunks) {
         if (released) {
             return false;

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A snapshot of a {@link RevisionStore}, which another thread can read while the store changes; see {@link FrozenTree}.
  *
- * @param isPlain whether the store contains only keys, values and versions, like a store of the first releases
+ * @param isPlain whether the store contains only keys, values and versions, like a store in Balsa's first releases, which had no revisions
  * @param pages pages of the history that are kept
  */
 record FrozenStore(

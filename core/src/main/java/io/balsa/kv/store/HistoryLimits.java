@@ -4,8 +4,8 @@ package io.balsa.kv.store;
  * How much history a store keeps. If any limit is exceeded, the store discards its oldest changes. It always discards whole pages of 16 to
  * 256 KiB. If {@code revisions} or {@code bytes} is 0, it keeps no history at all.
  *
- * @param revisions maximum number of revisions before the newest one
- * @param bytes maximum length of the changes, including the values that they have replaced
+ * @param revisions maximum number of revisions to keep in addition to the newest revision
+ * @param bytes maximum total length of the changes, including the values that they have replaced
  * @param ageMs maximum age of a change in milliseconds
  */
 public record HistoryLimits(long revisions, long bytes, long ageMs) {

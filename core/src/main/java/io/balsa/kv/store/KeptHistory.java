@@ -9,13 +9,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Decides which changes of a store are kept.
  *
  * <p>Discarding (<em>forgetting</em>) changes only moves the start of the history. The memory of these changes is released later: each
- * transaction releases a few pages. Until then, a watch that has already started can still read them. Each replica releases its memory at
- * its own pace.
+ * transaction releases a few pages. Until their memory is released, a watch that has already started can still read these changes. Each
+ * replica releases its memory at its own pace.
  *
  * <p>Threading: the store's thread.
  */
 final class KeptHistory {
-    /** Each transaction releases as many forgotten pages as it has added, plus this number. */
+    /** Each transaction releases as many forgotten pages as it has added to the history, plus this number. */
     private static final int PAGES_PER_STEP = 4;
 
     private final StorePages memory;
@@ -43,7 +43,7 @@ final class KeptHistory {
         return compactedRevision;
     }
 
-    /** Returns the oldest revision from which all changes are kept. */
+    /** Returns the oldest revision R such that all changes of R and of later revisions are kept. */
     long firstRecorded() {
         return firstRecorded;
     }
@@ -53,7 +53,7 @@ final class KeptHistory {
         return firstUnreleased;
     }
 
-    /** Delays the release of a forgotten change until this many bytes of later changes follow it. */
+    /** Keeps a forgotten change in memory until this many bytes of later changes follow it. */
     void delayRelease(final LongSupplier bytes) {
         delayBytes = bytes;
     }
@@ -108,7 +108,7 @@ final class KeptHistory {
                         || nowMs - page.lastTimeMs > limits.ageMs());
     }
 
-    /** Releases the memory of a few forgotten pages, without the delay for watches. */
+    /** Releases the memory of a few forgotten pages, and ignores the delay that {@code delayRelease} has set. */
     void releaseRecent() {
         release(0, 0);
     }
@@ -134,8 +134,8 @@ final class KeptHistory {
     }
 
     /**
-     * Frees the large values of the oldest page. If a key's last change is a delete in this page, also removes the key from the tree of
-     * deleted keys.
+     * Frees the large values that the changes in the oldest forgotten page own. If a key's last change is a delete in this page, also
+     * removes the key from the tree of deleted keys.
      */
     private void visitForgotten() {
         final ChangePage page = changes.forgotten();

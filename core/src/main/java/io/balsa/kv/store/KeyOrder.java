@@ -30,7 +30,10 @@ public final class KeyOrder {
         return head;
     }
 
-    /** Compares two keys. Returns a negative number, zero or a positive number if the first is less, equal or greater. */
+    /**
+     * Compares two keys. Returns a negative number, zero or a positive number if the left key is less than, equal to or greater than the
+     * right key.
+     */
     public static int compare(
             final DirectBuffer left,
             final int leftOffset,

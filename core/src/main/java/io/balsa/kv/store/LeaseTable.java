@@ -14,8 +14,8 @@ public final class LeaseTable {
     private static final UnsafeBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
     /**
-     * Maps the id of each lease to its time to live, which is stored as the version of the entry. The value of the entry is the lost time,
-     * see {@link #put}. The value is empty if the lease has ended.
+     * Maps the id of each lease to its time to live, which is stored as the version of the entry. The value of the entry is the
+     * {@code lostMs} argument of {@link #put}. The value is empty if the lease has ended.
      */
     private final BPlusTree leases;
     /** Contains an entry for each key with a lease: the id of the lease, and the key. */
@@ -49,7 +49,7 @@ public final class LeaseTable {
         return exists(id) && leases.valueLength() > 0 ? leases.version() : 0;
     }
 
-    /** Returns the lost time that {@link #put} has set. The lease must not have ended. */
+    /** Returns the {@code lostMs} that was passed to {@link #put} for this lease. The lease must not have ended. */
     public long lostMs(final long id) {
         exists(id);
         leases.copyValue(0, lost, 0, Long.BYTES);
@@ -81,7 +81,7 @@ public final class LeaseTable {
     }
 
     /**
-     * Copies the first key of a lease that is greater than a given key.
+     * Copies the lease's first key that is greater than a given key.
      *
      * @param target contains the given key, and is overwritten with the next key
      * @param length length of the given key in bytes, 0 to get the first key of the lease
@@ -91,7 +91,7 @@ public final class LeaseTable {
         return copyKey(keyCursor.seekAfter(name, 0, putName(id, target, 0, length)), target);
     }
 
-    /** Copies the first key of a lease that is greater than a given one, or equal to it. See {@link #nextKey}. */
+    /** Copies the lease's first key that is greater than or equal to a given key. See {@link #nextKey}. */
     public int keyFrom(final long id, final MutableDirectBuffer target, final int length) {
         return copyKey(keyCursor.seek(name, 0, putName(id, target, 0, length)), target);
     }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * until {@link #close}. Freed pages are reused before a new chunk is allocated.
  *
  * <p>{@link #freeze} preserves the memory of all pages for a reader. After that, the first write to a page moves the page to a copy of its
- * memory ({@link #writable}). The page keeps its number, so references to it stay valid. Without a reader, the check costs one comparison
- * per write.
+ * memory ({@link #writable}). The page keeps its number, so references to it stay valid. While no pages are frozen, this copy-on-write
+ * costs only one comparison per write.
  *
  * <p>Threading: one thread; another one may read {@link FrozenPages}. Ownership: the memory returned by {@link #page} is borrowed until the
  * page is freed or made writable. Errors: {@link OutOfMemoryError} when there is no memory for a new chunk.
@@ -141,7 +141,8 @@ final class PageArena implements AutoCloseable {
     private int reusedPage() {
         final int id = freeHead;
         if (frozen != null && isFrozen(id)) {
-            // The contents of a new page are undefined, so they are not copied.
+            // The snapshot still needs the memory of this freed page, so give the page other memory. The old contents
+            // are not copied, because the contents of a new page are undefined.
             table.set(id, takeMemory());
         }
         freeHead = nextFree[id];
@@ -223,8 +224,8 @@ final class PageArena implements AutoCloseable {
     }
 
     /**
-     * Frees all memory. If there is a reader, the memory is freed when the reader releases its snapshot. No page may be used after this
-     * call.
+     * Frees all memory. If a snapshot is still open, the memory is freed later, when the reader releases that snapshot. No page may be used
+     * after this call.
      */
     @Override
     public void close() {

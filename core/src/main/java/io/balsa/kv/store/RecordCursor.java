@@ -5,9 +5,9 @@ import org.agrona.DirectBuffer;
 /**
  * Iterates over the records of a store in key order, either the current ones or those at an earlier moment.
  *
- * <p>The cursor identifies a moment by the first change after that moment. A key that has not changed since then has its current record.
- * For any other key, the cursor finds the key's first change after that moment. That change contains the earlier record. A separate tree
- * lists the keys that were deleted after that moment.
+ * <p>To show an earlier moment, the cursor stores the position of the first change after that moment. For a key that has not changed since
+ * then, the cursor shows the current record. For any other key, the cursor finds the key's first change after that moment. That change
+ * contains the earlier record. A separate tree lists the keys that were deleted after that moment.
  *
  * <p>{@code for (boolean more = cursor.seek(...); more; more = cursor.next())}. After any change of the store, the position is invalid until
  * the next {@link #seek}.

@@ -27,7 +27,7 @@ public final class RecordView {
         keyLength = length;
     }
 
-    /** Sets the offset of a {@link LeafEntry}. */
+    /** Makes this view show the {@link LeafEntry} at an offset in a page. */
     void entry(final DirectBuffer entryPage, final int entryPayload) {
         page = entryPage;
         payload = entryPayload;

@@ -12,10 +12,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Each transaction that changes something has a revision, one higher than the previous one. {@link #begin} starts a transaction and
  * {@link #end} ends it. The current records are in one tree. The record that a change replaces goes into the {@link ChangeLog}, where
- * {@link RecordCursor} finds it. A large value is not copied: the change takes over its pages.
+ * {@link RecordCursor} finds it. If the replaced value is large, it is not copied: the change becomes the owner of the value's pages.
  *
- * <p>Without {@link #begin}, a change belongs to {@link #FIRST_REVISION} and leaves no history. A store without history forgets each revision
- * as soon as there is a newer one.
+ * <p>A change that is made without {@link #begin} belongs to {@link #FIRST_REVISION} and is not recorded in the history. A store without
+ * history forgets each revision as soon as there is a newer one.
  *
  * <p>Threading: one thread; another one may read a {@link FrozenStore}. Ownership: buffers are borrowed for the call. Errors: the same as
  * for {@link BPlusTree}.
@@ -46,7 +46,7 @@ public final class RevisionStore implements AutoCloseable {
     private boolean isRecorded;
 
     private boolean hasChanged;
-    /** {@link ChangeLog#pagesSoFar} when the current transaction started. */
+    /** The value of {@link ChangeLog#pagesSoFar} when the current transaction started. */
     private long pagesBefore;
 
     /** Returns the tree of the current records. The caller may only read it. */
@@ -64,7 +64,7 @@ public final class RevisionStore implements AutoCloseable {
         return history.compactedRevision();
     }
 
-    /** Returns the oldest revision from which all changes are in the history. */
+    /** Returns the oldest revision R such that the history contains all changes of R and of later revisions. */
     public long firstRecorded() {
         return history.firstRecorded();
     }
@@ -79,7 +79,7 @@ public final class RevisionStore implements AutoCloseable {
         history.delayRelease(bytes);
     }
 
-    /** Returns a map for the store's own data, such as users. */
+    /** Returns the system map, which contains the store's internal data, such as users. */
     public BPlusTree system() {
         return system;
     }
@@ -109,10 +109,10 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Makes a cursor show the records as they were inside a transaction. Call {@code seek} on the cursor afterwards.
+     * Makes a cursor show the records as they were between two changes of a transaction. Call {@code seek} on the cursor afterwards.
      *
      * @param atRevision revision of the transaction, from {@link #firstRecorded} to {@link #revision}
-     * @param changeCount the cursor shows only this many changes of the transaction
+     * @param changeCount the cursor shows the state after this many changes of the transaction
      */
     public void showInside(final RecordCursor cursor, final long atRevision, final long changeCount) {
         long place = changes.find(atRevision);
@@ -212,7 +212,10 @@ public final class RevisionStore implements AutoCloseable {
         return exists;
     }
 
-    /** Removes the entry that {@link #current} has found. The key argument must not point into the pages of that tree. */
+    /**
+     * Removes the entry that the last seek in the tree {@link #current} has found. The key argument must not point into the pages of that
+     * tree.
+     */
     private void removeCurrent(final DirectBuffer key, final int keyOffset, final int keyLength) {
         hasChanged |= isOpen;
         attach(current.page(), current.payload(), key, keyOffset, keyLength, 0);
@@ -228,9 +231,9 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Removes all keys from one key up to but excluding another.
+     * Removes all keys from {@code from} up to but excluding {@code end}.
      *
-     * @param endLength length of the other key, 0 if there is no upper bound
+     * @param endLength length of {@code end}, 0 if there is no upper bound
      * @return the number of removed keys
      */
     public long removeRange(
@@ -278,7 +281,7 @@ public final class RevisionStore implements AutoCloseable {
         }
     }
 
-    /** Returns whether the store contains only keys, values and versions, like a store of the first releases. */
+    /** Returns whether the store contains only keys, values and versions, like a store in Balsa's first releases. */
     boolean isPlain() {
         return revision == FIRST_REVISION
                 && history.compactedRevision() == NEVER_COMPACTED
@@ -288,8 +291,8 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Returns a hash of revisions, of the numbers of entries, and of their versions. This method is very fast, because it does not read the
-     * entries. So the hash does not cover the bytes of keys and values.
+     * Returns a hash of the newest and the compacted revision, the number of entries, and the sum of their versions. This method is very
+     * fast, because it does not read the entries. So the hash does not cover the bytes of keys and values.
      */
     public long quickHash() {
         long hash = StateHash.mix(StateHash.SEED, revision);
@@ -357,7 +360,7 @@ public final class RevisionStore implements AutoCloseable {
         return deleted;
     }
 
-    /** Sets the revisions of a store whose contents are loaded. */
+    /** Sets the revisions and the history limits to the values from a snapshot. */
     void restore(
             final long newRevision,
             final long compactedRevision,
@@ -412,7 +415,7 @@ public final class RevisionStore implements AutoCloseable {
         }
     }
 
-    /** @param payload offset of the previous entry, or {@link #NO_ENTRY} */
+    /** @param payload offset of the entry that the change replaces, or {@link #NO_ENTRY} */
     private void describe(final UnsafeBuffer page, final int payload, final long version, final long leaseId) {
         if (!isOpen) {
             head.first(version);

@@ -28,8 +28,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class SlottedPage {
     private static final int NO_SLOT = -1;
     /**
-     * If a page has at most this many slots, a search reads them in order until it reaches the head of the key. The processor can then load
-     * the slots in parallel. A binary search would have to wait for each load in turn.
+     * If a page has at most this many slots, a search scans them in order until it reaches the head of the wanted key. The processor can
+     * then load the slots in parallel. A binary search would have to wait for each load in turn.
      */
     private static final int MOST_SCANNED_SLOTS = 64;
 
@@ -68,8 +68,8 @@ final class SlottedPage {
         }
         final int prefix = prefixLength(page);
         final int slot = length < prefix ? ~0 : searchAfterPrefix(page, prefix, key, offset, length);
-        // The prefix can be read from any cell. The caller usually reads this cell next, so it causes no extra cache
-        // miss.
+        // Now check that the key really starts with the page's shared prefix. Every cell contains that prefix. Use the
+        // cell that the caller usually reads next, to avoid an extra cache miss.
         final int sample = keyOffset(page, slot >= 0 ? slot : Math.max(~slot - 1, 0));
         final int common = KeyOrder.mismatch(page, sample, key, offset, Math.min(prefix, length));
         if (common == prefix) {
@@ -80,7 +80,10 @@ final class SlottedPage {
         return before ? ~0 : ~count;
     }
 
-    /** Searches as if the key started with the prefix of the page. The key must be at least as long as this prefix. */
+    /**
+     * Searches for a key, and assumes without a check that it starts with the page's shared prefix. The key must be at least as long as
+     * this prefix.
+     */
     private static int searchAfterPrefix(
             final DirectBuffer page, final int prefix, final DirectBuffer key, final int offset, final int length) {
         final long head = KeyOrder.head(key, offset + prefix, length - prefix);
@@ -254,7 +257,7 @@ final class SlottedPage {
         head(page, slot, KeyOrder.head(page, keyOffset(page, slot) + prefix, keyLength(page, slot) - prefix));
     }
 
-    /** Compares two keys with equal heads. They can differ only after {@code headEnd} bytes, or in length. */
+    /** Compares two keys with equal heads. The keys can differ only after their first {@code headEnd} bytes, or in length. */
     private static int compareTails(
             final DirectBuffer page,
             final int slot,

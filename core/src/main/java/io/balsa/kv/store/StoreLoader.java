@@ -19,7 +19,7 @@ public final class StoreLoader {
     private final int maxValueLength;
     private final UnsafeBuffer fields = new UnsafeBuffer(new byte[SnapshotLayout.HEADER_LENGTH]);
     private final UnsafeBuffer value = new UnsafeBuffer(new byte[PART_LENGTH]);
-    /** A key, and the {@link LeafEntry} after it. */
+    /** Buffer for one key, followed by its {@link LeafEntry}. */
     private final UnsafeBuffer cell = new UnsafeBuffer(
             new byte[BPlusTree.MAX_KEY_LENGTH + LeafEntry.HEADER_LENGTH + LeafEntry.MAX_INLINE_LENGTH]);
 

@@ -13,7 +13,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: created by the store's thread, then used and closed by another thread.
  */
 public final class StoreSnapshot implements StateSnapshot {
-    /** Number of bytes written at once. The head of an item always fits. */
+    /**
+     * Length of a piece: the number of bytes that are written at once. The head of a {@code SnapshotSection} item always fits into one
+     * piece.
+     */
     static final int PIECE_LENGTH = 64 * 1024;
 
     private final FrozenStore store;

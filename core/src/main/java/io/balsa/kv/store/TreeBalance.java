@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Splits full pages, and merges pages that are less than half full. Owns the root of the tree.
  *
- * <p>A page is merged with a neighbour under the same parent if both together fill at most three quarters of a page. A quarter stays free.
- * Otherwise, alternating puts and deletes would split and merge the same pages again and again.
+ * <p>A page is merged with a neighbour under the same parent if both together fill at most three quarters of a page. Without this free
+ * quarter, alternating puts and deletes would split and merge the same pages again and again.
  *
  * <p>Threading: one thread.
  */
@@ -71,7 +71,8 @@ final class TreeBalance {
         if (isLeaf) {
             cells.append(right, left, boundary);
         } else {
-            // The separator moves up to the parent. Its child becomes the leftmost child of the right page.
+            // The key at the boundary moves up to the parent, where it separates the two pages. The child of that key
+            // becomes the leftmost child of the right page.
             PageLayout.leftmost(right, child(left, boundary + 1));
             cells.append(right, left, boundary + 1);
         }

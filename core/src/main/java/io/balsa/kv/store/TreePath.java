@@ -11,7 +11,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one thread. Ownership: keys are borrowed for the call.
  */
 final class TreePath {
-    /** Limit that no tree reaches: page numbers are ints, and an inner page has at least four children before it splits. */
+    /**
+     * Maximum height of a tree. No tree reaches it, because page numbers are ints, and an inner page has at least four children before it
+     * splits.
+     */
     static final int MAX_HEIGHT = 32;
 
     private final PageTable table;

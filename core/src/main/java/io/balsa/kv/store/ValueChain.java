@@ -107,7 +107,10 @@ final class ValueChain {
         return true;
     }
 
-    /** Compares a value with other bytes. Returns a negative number, zero or a positive number if it is less, equal or greater. */
+    /**
+     * Compares a value with other bytes. Returns a negative number, zero or a positive number if the value is less than, equal to or
+     * greater than these bytes.
+     */
     static int compare(
             final PageTable table,
             final int first,

@@ -7,7 +7,7 @@
  *
  * <p>Pages refer to each other only by number, so a page can be copied or moved unchanged. A page that is less than half full is merged
  * with a neighbour. The merge happens only if the result fills at most three quarters of a page. Freed pages are reused before new memory
- * is allocated. So the memory depends only on the largest size of the contents so far, and not on the order of puts and deletes.
+ * is allocated. So the allocated memory depends only on the largest size of the contents so far, and not on the order of puts and deletes.
  *
  * <pre>
  *   RevisionStore     the current records, and the history of changes
@@ -28,8 +28,8 @@
  * </pre>
  *
  * <p>Threading: one thread changes and reads the map. One other thread can read a snapshot ({@link io.balsa.kv.store.FrozenStore}). While
- * the snapshot is open, a page is copied before its first change. Without a snapshot, the check costs one comparison per page write. The
- * map allocates nothing on the heap once it has enough pages for its contents.
+ * the snapshot is open, a page is copied before its first change. Without a snapshot, this copy-on-write costs only one comparison per page
+ * write. The map allocates nothing on the heap once it has enough pages for its contents.
  */
 @NullMarked
 package io.balsa.kv.store;
