@@ -67,7 +67,7 @@ final class ArchiveRestore {
             if (time != null) {
                 noteLaterWrites(state, time);
             } else if (state.timeMs() > 0) {
-                // Show the age of the state, because archiving may have stopped long ago.
+                // Show the time of the last write. Archiving may have stopped long ago, so the state may be old.
                 err.println("note: the last write in this state is from " + Instant.ofEpochMilli(state.timeMs()));
             }
             state.write(backup);
@@ -87,8 +87,8 @@ final class ArchiveRestore {
     }
 
     /**
-     * Prints a note if the state may contain writes from after the chosen time. The log does not have a time for each write. If the user's
-     * mistake happened directly after the chosen time, the state may contain that mistake.
+     * Prints a note if the state may contain writes from after the chosen time. The log does not record a time for each write. A user may
+     * want to undo a wrong write that happened directly after the chosen time. The restored state may still contain that write.
      */
     private void noteLaterWrites(final ReplayedState state, final Instant time) {
         final Instant latest = Instant.ofEpochMilli(state.timeMs() + stepMs());

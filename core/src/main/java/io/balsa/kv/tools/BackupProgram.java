@@ -37,7 +37,7 @@ import picocli.CommandLine.Spec;
  * Main class of {@code scripts/backup}: backs up a cluster, and creates a new cluster from a backup or an archive.
  *
  * <p>Exit codes: 0 for success, if all data that was read is intact. 1 for damage or a failure. 2 for invalid arguments. 3 if the command
- * succeeded, but its output was lost.
+ * succeeded, but its output could not be written.
  */
 @Command(
         name = "backup",
@@ -186,7 +186,7 @@ public final class BackupProgram {
                 confirm();
             }
             final SnapshotFile created = state.write(file);
-            // The replay does not track the membership, and a restore does not need it.
+            // Omit the members: the log replay does not track the membership, and a restore does not need it.
             final ObjectNode json = Json.of(created).without("members");
             losses.put(json.putObject("mayBeLost"));
             out.println(asJson ? Json.line(json) : "backup: " + description(created));

@@ -52,8 +52,8 @@ final class ClusterBackup {
      *
      * @param addresses client addresses of the nodes, as {@code host:port,host:port}
      * @param clusterId required cluster id of the nodes, 0 for any
-     * @param to the backup; must not exist
-     * @param timeout time limit for each of two steps: the node learns what was acknowledged, and then it writes its snapshot
+     * @param to the backup file to create; must not exist
+     * @param timeout time limit for each of two steps: the node gets the commit index from the leader, and then it writes its snapshot
      * @throws ClusterException when no node answers, or the node cannot write a snapshot in time
      */
     SnapshotFile create(final String addresses, final long clusterId, final Path to, final Duration timeout) {
@@ -139,8 +139,8 @@ final class ClusterBackup {
     }
 
     /**
-     * Returns whether a node's data directory is on this machine. Checks the identity in the directory, because another node on this
-     * machine may use the same path.
+     * Returns whether a node's data directory is on this machine. Checks the cluster id and node id in the directory, because a different
+     * node on this machine may use the same path.
      */
     private boolean isHere(final StatusReport status) {
         final Path directory = Path.of(status.dataDirectory());
@@ -151,12 +151,15 @@ final class ClusterBackup {
             final StorageIdentity found = DirectoryInspector.identityOf(disk, directory);
             return found.clusterId() == status.clusterId() && found.nodeId() == status.nodeId();
         } catch (final StorageException e) {
-            // The directory belongs to another program or user.
+            // The ids in the directory cannot be read, so it belongs to another program or user.
             return false;
         }
     }
 
-    /** Asks the nodes in turn, because a follower may be unable to get the commit index from its leader. */
+    /**
+     * Asks one node after the other for a snapshot, until one accepts. This is needed because a follower may be unable to get the commit
+     * index from its leader.
+     */
     private static SnapshotPromise askForSnapshot(
             final Deque<SnapshotPromise> nodes,
             final long clusterId,
@@ -175,7 +178,7 @@ final class ClusterBackup {
                 if (System.nanoTime() - startNs >= LEADER_TIMEOUT_NS) {
                     throw e;
                 }
-                // The cluster may have no leader for a moment, as during an election.
+                // Wait and retry: the cluster may have no leader for a moment, for example during an election.
                 NodeProcess.pause();
             }
         }
@@ -193,7 +196,7 @@ final class ClusterBackup {
                 if (disk.exists(newest)) {
                     throw e;
                 }
-                // The node replaced the snapshot with a newer one before this process could open the file.
+                // Retry: the node replaced the snapshot with a newer one before this process could open the file.
             }
         }
     }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * The node processes in a folder: a whole cluster on this machine, or one node whose cluster is elsewhere.
  *
- * <p>The nodes keep running when this object or its process ends, unless {@link #close} is called.
+ * <p>The nodes keep running after the current JVM has exited, unless {@link #close} is called.
  *
  * <p>Threading: one thread.
  */
@@ -32,13 +32,13 @@ public abstract sealed class ClusterFolder implements AutoCloseable permits Clus
     /**
      * Finds the nodes in a folder, whether they are running or not.
      *
-     * @throws ClusterException when their description cannot be read
+     * @throws ClusterException when the file that describes the nodes cannot be read
      */
     static Optional<ClusterFolder> in(final Path folder) {
         return ClusterProcesses.findWhole(folder).map(ClusterFolder.class::cast).or(() -> JoinedNode.find(folder));
     }
 
-    /** Returns whether a folder describes a cluster or a node, without reading the description. */
+    /** Returns whether a folder contains the description file of a cluster or of a single node. Does not read the file. */
     static boolean existsIn(final Path folder) {
         return Files.exists(folder.resolve(ClusterProcesses.FILE)) || Files.exists(folder.resolve(JoinedNode.FILE));
     }
@@ -93,7 +93,7 @@ public abstract sealed class ClusterFolder implements AutoCloseable permits Clus
     /** @throws ClusterException when it is certain that no member would answer a request */
     abstract void checkReachable();
 
-    /** @throws ClusterException when the other nodes of the cluster are elsewhere */
+    /** @throws ClusterException when this folder contains only a single node, not the whole cluster */
     abstract ClusterProcesses whole();
 
     /** Stops a node if it is running, starts it with its current settings, and waits until it answers. */

@@ -9,9 +9,9 @@ import java.util.List;
 /**
  * Adds a node to a cluster on this machine, while the cluster serves its clients.
  *
- * <p>The new node announces its address. Nodes with an older protocol read addresses only from their settings. If the cluster has a node
- * with an older protocol, all nodes are restarted, one at a time. After an interruption, a second call starts from the beginning, with the
- * same new node.
+ * <p>The new node announces its address to the other nodes. Nodes with an older protocol version read addresses only from their settings.
+ * If the cluster has a node with an older protocol version, all nodes are restarted, one at a time. After an interruption, a second call
+ * starts from the beginning, with the same new node.
  *
  * <p>Threading: one owner; blocks.
  */
@@ -34,14 +34,14 @@ final class ClusterGrowth {
     void grow(final ClusterProcesses before, final boolean isWitness) {
         before.start();
         final int leaderId = before.awaitLeader(startTimeout);
-        // A transfer to the current leader changes nothing. But it fails if the user may not add nodes, and the folder
-        // is not changed yet at this point.
+        // Check the user's rights before the folder is changed. For this check, transfer leadership to the current
+        // leader. That changes nothing, but it fails if the user may not add nodes.
         final ClusterMembers present = new ClusterMembers(before.clientAddresses(), before.clusterId(), user, out);
         present.lead(leaderId);
         if (isWitness && before.joiningId() == 0) {
             present.checkRoomForWitness();
         }
-        // Other members may have joined from other folders or machines.
+        // Ask the cluster for its highest node id, because members may have joined from other folders or machines.
         final ClusterSurvey survey = present.survey();
         final ClusterProcesses cluster = before.withJoining(survey.highestId() + 1, isWitness);
         final ClusterMembers members = new ClusterMembers(cluster.clientAddresses(), cluster.clusterId(), user, out);
@@ -82,7 +82,7 @@ final class ClusterGrowth {
         out.println("node " + node.member().nodeId() + " started: pid=" + node.pid());
     }
 
-    /** Returns the existing nodes. The leader is last, because its restart interrupts clients. */
+    /** Returns all nodes except the new one, in the order of their restart. The leader is last, because its restart interrupts clients. */
     private static List<NodeProcess> othersInOrder(final ClusterProcesses cluster, final int leaderId) {
         return cluster.nodes().stream()
                 .filter(node -> node.member().nodeId() != cluster.joiningId())

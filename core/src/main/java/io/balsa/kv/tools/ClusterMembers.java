@@ -81,13 +81,16 @@ final class ClusterMembers {
         }
     }
 
-    /** Sets whether commits need two zones. */
+    /** Sets whether an entry must be stored in two zones before it is committed. */
     void twoZones(final boolean isNeeded) {
         out.println((isNeeded ? "commits need two zones: " : "commits need only a majority: ")
                 + ClusterChange.twoZones(administrator(), isNeeded));
     }
 
-    /** Removes a node from the members. An unknown id is not an error: the command may be repeated, and a learner may have no address. */
+    /**
+     * Removes a node from the members. An unknown id is not an error, for two reasons. The user may repeat the command, and a learner
+     * without an address looks unknown.
+     */
     void remove(final int nodeId) {
         change(ClusterOperation.REMOVE, nodeId, "is not a member now");
     }
@@ -101,7 +104,7 @@ final class ClusterMembers {
     void add(final int nodeId) {
         final String address = addressOf(nodeId);
         final String members = ClusterChange.send(administrator(), ClusterOperation.ADD_LEARNER, nodeId);
-        // A node that votes already remains a voter.
+        // If the node is already a voter, ADD_LEARNER does not turn it into a learner.
         if (learnersIn(members).contains(Integer.toString(nodeId))) {
             out.println("node " + nodeId + " is a learner: " + members);
         }

@@ -32,7 +32,7 @@ record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out
         final int leaderId = running.isEmpty() ? NO_NODE : before.awaitLeader(startTimeout);
         final ClusterProcesses cluster = before.withProfile(preferring(before.profile(), value));
         final ClusterMembers members = new ClusterMembers(cluster.clientAddresses(), cluster.clusterId(), user, out);
-        // The leader is last, because its restart interrupts clients.
+        // Restart the leader last, because its restart interrupts clients.
         running.stream()
                 .map(NodeProcess::member)
                 .sorted(Comparator.comparing(member -> member.nodeId() == leaderId))
@@ -57,15 +57,15 @@ record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out
                 throw new IllegalArgumentException("a witness never leads: node=" + nodeId + "; choose a full node");
             }
         }
-        // The builder throws an exception if a node would reject this list.
+        // This call only validates the list: the builder throws an exception if a node would reject it.
         NodeConfig.builder()
                 .preferredLeaders(nodeIds.stream().mapToInt(Integer::intValue).toArray());
         return nodeIds.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     /**
-     * Prints a note for each member outside this folder. Only the leader acts on the setting, so a member without the setting would keep
-     * the leadership.
+     * Prints a note for each member outside this folder. Only the leader acts on the list of preferred leaders. So if a member without this
+     * list becomes leader, it keeps the leadership.
      */
     private void reportOtherMembers(final ClusterProcesses cluster, final ClusterSurvey survey, final String value) {
         for (final StatusReport report : survey.reports()) {
@@ -76,7 +76,10 @@ record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out
         }
     }
 
-    /** Without a preferred node, the setting is removed, because the first release does not know it. */
+    /**
+     * Returns the profile with these preferred leaders. If there are none, removes the setting, because Balsa's first release does not know
+     * it.
+     */
     private static NodeProfile preferring(final NodeProfile profile, final String value) {
         final Properties settings = new Properties();
         settings.putAll(profile.nodeProperties());

@@ -95,7 +95,7 @@ public final class ClusterProcesses extends ClusterFolder {
     /**
      * Writes the description and settings of a cluster. Its data directories may already exist, as after a restore.
      *
-     * @param clusterId the id in these data directories
+     * @param clusterId id of the cluster; existing data directories must have the same id
      */
     static ClusterProcesses describe(
             final Path folder, final long clusterId, final int size, final int firstPort, final NodeProfile profile) {
@@ -155,7 +155,7 @@ public final class ClusterProcesses extends ClusterFolder {
             throw new ClusterException("a cluster on one machine has at most " + MAX_SIZE + " nodes: dir=" + folder()
                     + "; remove one first");
         }
-        // A removed node keeps its data directory, which a new node must not use.
+        // Skip ids whose folder exists. A removed node keeps its data directory, which a new node must not use.
         int nodeId = leastId;
         while (Files.exists(nodeFolder(folder(), nodeId))) {
             nodeId++;
@@ -184,7 +184,7 @@ public final class ClusterProcesses extends ClusterFolder {
         return with(joiningId, members(), monitoringPorts, profile);
     }
 
-    /** Describes the joining node as a regular member. */
+    /** Marks the joining node as a regular member in the cluster's description. */
     ClusterProcesses withJoined() {
         return with(NO_NODE, members(), monitoringPorts, profile());
     }

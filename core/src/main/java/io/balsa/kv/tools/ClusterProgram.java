@@ -18,7 +18,7 @@ import picocli.CommandLine.ScopeType;
  * Main class of {@code scripts/cluster}: runs a cluster of real processes on this machine, and sends requests to it.
  *
  * <p>Exit codes: 0 for success. 1 for a failure, a missing key, or an unexpected value. 2 for invalid arguments. 3 if the command
- * succeeded, but its output was lost.
+ * succeeded, but its output could not be written.
  */
 @Command(
         name = "cluster",
@@ -31,7 +31,7 @@ import picocli.CommandLine.ScopeType;
             "3 success, but the output was lost"
         })
 public final class ClusterProgram {
-    /** A node usually serves within two seconds. It can need ten times as long when builds keep all cores busy. */
+    /** A node is usually ready two seconds after its start. It can need ten times as long when other programs keep all cores busy. */
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     private static final int MAX_PORT = 65_535;
@@ -118,7 +118,8 @@ public final class ClusterProgram {
             ClusterProcesses.checkSize(size);
         }
         final boolean hasOptions = size != null || wantedPort != null || profileName != null || tls || etcd;
-        // The options are for a whole cluster, so ClusterStart rejects them in the folder of a single node.
+        // These options apply only to a whole cluster. If any is given, continue to ClusterStart, which rejects the
+        // folder of a single node.
         final Optional<JoinedNode> joined = hasOptions ? Optional.empty() : JoinedNode.find(folder());
         if (joined.isPresent()) {
             joined.get().checkStopped();
@@ -241,7 +242,7 @@ public final class ClusterProgram {
         if (before.contains(nodeId)) {
             final ClusterLock lock = lock();
             try (lock) {
-                // Another command may have changed the folder meanwhile.
+                // Read the folder again: another command may have changed it before the lock was taken.
                 final ClusterFolder cluster = cluster();
                 cluster.stop(List.of(cluster.node(nodeId)));
                 cluster.onRemoved(nodeId);
@@ -358,8 +359,8 @@ public final class ClusterProgram {
     }
 
     /**
-     * Returns the work tree, which the scripts pass as a system property. Resolves links, because the scripts may pass a link that is
-     * deleted while nodes are running.
+     * Returns Balsa's home directory, which the scripts pass as a system property. Resolves symbolic links, because the scripts may pass a
+     * link that is deleted while nodes are running.
      */
     private static Path home() {
         final Path home = Path.of(System.getProperty("balsa.home", "")).toAbsolutePath();

@@ -65,7 +65,7 @@ final class ClusterRestore {
             throw new ClusterException(
                     "the restored cluster's folder cannot be renamed: folder=" + folder + ", cause=" + e, e);
         }
-        // The description is written last: no node can be started without it.
+        // Write the cluster's description file last, because no node can be started without this file.
         return ClusterProcesses.describe(folder, clusterId, size, firstPort, NodeProfile.ofDefaults());
     }
 
@@ -108,7 +108,10 @@ final class ClusterRestore {
         }
     }
 
-    /** Follows links, so that the state is written directly to its final disk. Otherwise, the last rename would fail. */
+    /**
+     * Follows symbolic links, so that the temporary folder is on the same file system as the target. Otherwise, renaming it to the target
+     * would fail.
+     */
     private static Path realPath(final Path folder) {
         try {
             return Files.exists(folder) ? folder.toRealPath() : folder;

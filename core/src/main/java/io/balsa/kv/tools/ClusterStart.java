@@ -21,7 +21,7 @@ final class ClusterStart {
     private final Path folder;
     private final Duration timeout;
     private final PrintStream out;
-    /** True from the start of the first node until this program has reported the result. */
+    /** True from the start of the first node until this program has reported whether the cluster has started. */
     private volatile boolean isStarting;
 
     ClusterStart(final Path folder, final Duration timeout, final PrintStream out) {
@@ -89,7 +89,7 @@ final class ClusterStart {
         try {
             return cluster.awaitLeader(timeout);
         } catch (final ClusterException e) {
-            // Leave the running nodes alone: they may need more time, or may form a majority without the failed node.
+            // Do not stop the running nodes: they may need more time, or may form a majority without the failed node.
             final List<Integer> running = cluster.nodes().stream()
                     .filter(NodeProcess::isRunning)
                     .map(node -> node.member().nodeId())
@@ -104,7 +104,10 @@ final class ClusterStart {
         }
     }
 
-    /** Waits until clients of etcd can connect. A node opens the port for these clients last, and then prints its addresses. */
+    /**
+     * Waits until clients of etcd can connect. A node opens the etcd port after its other ports, and then prints its addresses. So this
+     * method waits for that line in the node's log.
+     */
     private void awaitEtcd(final ClusterProcesses cluster, final long deadlineNs) {
         for (final NodeProcess node : cluster.nodes()) {
             final String line = ServerProgram.servesLine(node.member());

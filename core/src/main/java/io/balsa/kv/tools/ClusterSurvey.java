@@ -24,7 +24,7 @@ final class ClusterSurvey {
      *
      * @param nodeId id of the node, 0 if unknown
      * @param report status of the node; null if the node does not answer
-     * @param process null if the node is not in the folder of the command
+     * @param process process of the node; null if the node is not in the folder on which the command works
      */
     record Node(
             int nodeId,
@@ -37,15 +37,15 @@ final class ClusterSurvey {
     }
 
     /**
-     * Time limit for a node of a folder. It is short, because these nodes are on this machine, and a frozen node must not delay the command
-     * for long.
+     * Time limit for the answer of a node in a local folder. It is short, because these nodes are on this machine, and a node that hangs
+     * must not delay the command for long.
      */
     private static final Duration FOLDER_TIMEOUT = Duration.ofSeconds(2);
 
     private final Duration timeout;
     private final List<Node> nodes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
-    /** The answering node with the newest state. Its list of members is the most recent. */
+    /** The report of the node with the newest state. Its list of members is the most recent. */
     private @Nullable StatusReport newest;
 
     private Map<Integer, String> otherMembers = Map.of();
@@ -100,7 +100,7 @@ final class ClusterSurvey {
         return nodes.stream().map(Node::report).filter(Objects::nonNull).toList();
     }
 
-    /** Returns the reason for each node that does not answer. */
+    /** Returns an error message for each node that does not answer. */
     List<String> problems() {
         return problems;
     }

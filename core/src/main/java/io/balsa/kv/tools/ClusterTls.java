@@ -49,7 +49,7 @@ final class ClusterTls {
         }
     }
 
-    /** Creates the authority of a cluster. Later starts of its nodes use TLS. */
+    /** Creates the certificate authority of a cluster. Later starts of its nodes use TLS. */
     static void create(final Path clusterFolder) {
         new TestAuthority(clusterFolder.resolve(FOLDER));
     }
@@ -67,7 +67,7 @@ final class ClusterTls {
      * Returns the TLS settings of a port for third-party clients. These clients check that the certificate names the server's address. The
      * settings are empty if the cluster does not use TLS.
      *
-     * @param name first part of the keys
+     * @param name prefix for the keys of the returned settings, without the dot
      */
     static Properties ofServer(final Path clusterFolder, final String name) {
         final Properties settings = new Properties();
@@ -81,7 +81,7 @@ final class ClusterTls {
         return settings;
     }
 
-    /** Prepares this process for requests to a cluster on this machine. Replaces the settings for other clusters. */
+    /** Prepares this process for requests to a cluster on this machine. Replaces the TLS settings that this process has used so far. */
     static void useFor(final Path clusterFolder) {
         use(
                 exists(clusterFolder)

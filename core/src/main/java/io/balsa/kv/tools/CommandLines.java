@@ -24,18 +24,18 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /**
  * Runs the command-line programs of this package: parses arguments, prints errors, and returns the exit code.
  *
- * <p>Exit codes: 0 for success. 1 for a failure. 2 for invalid arguments. 3 if the command succeeded, but its output was lost. An error
- * message is one line on standard error, and says what to do. Only a bug in Balsa prints a stack trace.
+ * <p>Exit codes: 0 for success. 1 for a failure. 2 for invalid arguments. 3 if the command succeeded, but its output could not be written.
+ * An error message is one line on standard error, and says what to do. Only a bug in Balsa prints a stack trace.
  */
 final class CommandLines {
     /**
-     * Exit code if the command succeeded, but its output was lost. With exit code 1, a script would conclude that a write did not happen,
-     * or that a log is damaged.
+     * Exit code if the command succeeded, but its output could not be written. With exit code 1 instead, a script would wrongly conclude
+     * that a write to the store did not happen, or that a log is damaged.
      */
     static final int OUTPUT_LOST = 3;
 
     private static final int USAGE_WIDTH = 100;
-    /** Option of the commands that also work on nodes of other machines. */
+    /** Name of the option for node addresses. Only commands that can also work on nodes of other machines have this option. */
     private static final String ADDRESSES = "--at";
 
     private static final Path OUTPUT = Path.of("/proc/self/fd/1");
@@ -79,7 +79,7 @@ final class CommandLines {
      * Runs the command that the arguments name.
      *
      * @param out standard output of the command
-     * @return the exit code; not 0 when output was lost, for example on a full disk
+     * @return the exit code; not 0 when the output could not be written, for example on a full disk
      */
     static int run(final CommandLine commandLine, final PrintStream out, final String... arguments) {
         // Numbers must look the same in every locale.

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Everything that was found in a node's data directory.
  *
- * @param directory identity, hard state, catch-up mark and log
+ * @param directory the identity, the hard state, the log, and the index that the node must reach before it votes again
  * @param snapshots the snapshots, oldest first
  */
 record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots) {
@@ -39,8 +39,8 @@ record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots)
 
     /** Reads the directory of a stopped node, once. */
     static DataReport ofStopped(final Disk disk, final Path directory, final LongConsumer progress) {
-        // Read the log first. The node publishes a snapshot before it removes the entries that the snapshot covers. So
-        // if entries were removed, the later read finds their snapshot.
+        // Read the log before the snapshots. The node publishes a snapshot before it removes the entries that the
+        // snapshot covers. So if entries were removed, the read of the snapshots finds one that covers them.
         final StorageIdentity identity = DirectoryInspector.identityOf(disk, directory);
         final Supplier<List<SnapshotReport>> snapshots =
                 () -> SnapshotInspector.inspect(disk, directory, identity, progress);

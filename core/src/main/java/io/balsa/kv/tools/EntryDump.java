@@ -22,7 +22,7 @@ final class EntryDump {
     private final boolean asJson;
     private final long limit;
     private final EntryText text = new EntryText();
-    /** Index of the next expected entry, 0 before the first. */
+    /** Index of the next expected entry, 0 until the first entry has been read. */
     private long nextIndex;
 
     private long printed;

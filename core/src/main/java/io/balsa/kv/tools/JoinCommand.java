@@ -83,7 +83,7 @@ final class JoinCommand implements Callable<Integer> {
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Any other setting; repeat the option for more.")
     private Map<String, String> further = new LinkedHashMap<>();
 
-    /** The description of the cluster that a member has returned. */
+    /** What the first member that answered has reported about the cluster. {@code address} is that member's address. */
     private record Seed(String address, long clusterId, Collection<String> otherMembers) {}
 
     JoinCommand(
@@ -113,7 +113,7 @@ final class JoinCommand implements Callable<Integer> {
         if (isNew) {
             members.promote(self.nodeId(), self.clientAddress());
         } else {
-            // The node may have been removed since the last call.
+            // Add the node again, because it may have been removed since the last run of this command.
             members.add(self.nodeId());
         }
         return CommandLine.ExitCode.OK;
@@ -129,7 +129,7 @@ final class JoinCommand implements Callable<Integer> {
         for (final String key : given.stringPropertyNames()) {
             final String value = given.getProperty(key);
             final String before = stored.getProperty(key, "");
-            // The first call may have added ports to a host.
+            // If the user gave only a host for advertise, the first run has stored that host with two ports.
             if (!before.equals(value)
                     && !("advertise".equals(key) && before.matches(Pattern.quote(value) + ":\\d+:\\d+"))) {
                 throw new IllegalArgumentException(
@@ -242,7 +242,7 @@ final class JoinCommand implements Callable<Integer> {
             try (StatusProbe probe = StatusProbe.of(address, clusterId)) {
                 final StatusReport report = probe.ask(PROBE_TIMEOUT);
                 final Map<Integer, String> others = new LinkedHashMap<>(probe.otherMembers());
-                // An earlier attempt may have made this node a learner.
+                // Omit the new node itself. It is in the list if an earlier attempt has made it a learner.
                 others.remove(nodeId);
                 return new Seed(address, report.clusterId(), others.values());
             } catch (final ClientException e) {
@@ -259,7 +259,8 @@ final class JoinCommand implements Callable<Integer> {
             return given;
         }
         final String host = given != null ? given : ownHost(seed);
-        // Start above the ports of the members on this machine. The ports of a stopped member would seem free.
+        // Search for free ports above the ports of the members on this machine. Otherwise, the ports of a stopped
+        // member would seem free.
         final int firstPort = seed.otherMembers().stream()
                 .filter(member -> member.startsWith(host + ":"))
                 .mapToInt(member -> Integer.parseInt(member.substring(member.lastIndexOf(':') + 1)) + 1)
@@ -269,8 +270,8 @@ final class JoinCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the address of this machine. The seed may be a tunnel or a port on this machine. So this method prefers the route to another
-     * member, whose address is valid in the whole cluster.
+     * Returns the address of this machine. The address that the user gave for the cluster may be a tunnel or a port on this machine. So
+     * this method prefers the route to another member, whose address is valid in the whole cluster.
      */
     private static String ownHost(final Seed seed) {
         final String other = seed.otherMembers().stream().findFirst().orElse(seed.address());
@@ -290,7 +291,7 @@ final class JoinCommand implements Callable<Integer> {
         trial.setProperty("cluster.id", "1");
         trial.putAll(settings);
         trial.setProperty("advertise", address);
-        // A witness must not be a first member.
+        // A witness must not be in first.members, so give it a placeholder id that is not in that list.
         final int anyId = settings.containsKey(NodeSetting.WITNESS.key()) ? Integer.MAX_VALUE : 1;
         trial.setProperty("node.id", Integer.toString(nodeId == 0 ? anyId : nodeId));
         trial.setProperty("first.members", nodeId == 1 ? "2" : "1");

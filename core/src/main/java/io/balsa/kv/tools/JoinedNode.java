@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
  *   FOLDER/node-4/              see {@link NodeProcess}
  * </pre>
  *
- * <p>The settings of the node are the only description of the cluster here, so the operator can change all of them. Commands use the
- * settings of the last start. So a command can still stop the node if the current settings have changed or contain a mistake.
+ * <p>In this folder, only the node's settings describe the cluster, so the operator can change all of them. Commands use the settings of
+ * the last start. So a command can still stop the node if the current settings have changed or contain a mistake.
  */
 final class JoinedNode extends ClusterFolder {
     static final String FILE = "joined.properties";
@@ -84,7 +84,10 @@ final class JoinedNode extends ClusterFolder {
         }
     }
 
-    /** Prefers the address of the running node, which knows the current members. The members in its settings may have moved or left. */
+    /**
+     * Returns this node's own address if it is running, because the node knows the current members. Otherwise, returns the members from its
+     * settings, which may have moved or left.
+     */
     @Override
     public String clientAddresses() {
         return node().isRunning()
@@ -94,7 +97,7 @@ final class JoinedNode extends ClusterFolder {
 
     @Override
     void checkReachable() {
-        // The other members may be running.
+        // Nothing to check: even if this node is stopped, the other members may be running.
     }
 
     @Override
@@ -116,7 +119,7 @@ final class JoinedNode extends ClusterFolder {
 
     @Override
     void onRemoved(final int nodeId) {
-        // The description stays, so that join can add the node again.
+        // Keep the node's files, so that the command "cluster join" can add the node again.
     }
 
     /**

@@ -32,7 +32,7 @@ final class KeyChanges {
      * Prints the changes. Returns a note about what the log does not show, or null.
      *
      * @param replay applies a log to a state machine, and returns the index of the snapshot at which the replay began
-     * @param setting the setting that decides how far this log goes back
+     * @param setting name of the setting that decides how much of the log is kept
      */
     @Nullable
     String print(final String key, final ToLongFunction<StateMachine> replay, final String setting) {

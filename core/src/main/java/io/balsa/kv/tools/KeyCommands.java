@@ -60,7 +60,7 @@ final class KeyCommands {
             this.out = out;
         }
 
-        /** @param otherwise the error if the key was not as expected */
+        /** @param otherwise the error message to use if the write was not applied */
         final void print(final KvWrite write, final String otherwise) {
             if (!write.isApplied()) {
                 throw new ClusterException(otherwise);

@@ -49,7 +49,7 @@ final class LeaseCommand implements Callable<Integer> {
             @Parameters(paramLabel = "KEY") final String key,
             @Parameters(paramLabel = "VALUE") final String value) {
         if (id == 0) {
-            // For the store, 0 means no lease. The key would never be deleted.
+            // The store treats id 0 as "no lease", so it would accept the put and never delete the key.
             throw new IllegalArgumentException("not a lease: 0; use the id that cluster lease grant prints");
         }
         final KvPut put = KvPut.of(key.getBytes(UTF_8), value.getBytes(UTF_8)).lease(id);

@@ -148,7 +148,7 @@ final class LockCommand implements Callable<Integer> {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (final IllegalStateException e) {
-            // A signal has started the hook.
+            // The JVM is already shutting down after a signal, so the hook cannot be removed.
         }
     }
 

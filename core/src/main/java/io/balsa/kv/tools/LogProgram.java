@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
  * Main class of {@code scripts/log}: inspects the data directory of a node, and repairs its log.
  *
  * <p>Exit codes: 0 for success, if all data that was read is intact. 1 for damage or a failure. 2 for invalid arguments. 3 if the command
- * succeeded, but its output was lost.
+ * succeeded, but its output could not be written.
  */
 @Command(
         name = "log",

@@ -38,11 +38,11 @@ final class LossList {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandEntryDecoder command = new CommandEntryDecoder();
 
-    /** The first entries that are left out, and the total number of such entries. */
+    /** The first of the entries that the recovered state does not contain. {@code entryCount} counts all of them. */
     private final List<Entry> entries = new ArrayList<>();
 
     private long entryCount;
-    /** The sessions that are open in the state or appear in later entries, by id. */
+    /** The sessions that are open in the recovered state or appear in later entries, by id. */
     private final SortedMap<Long, SessionSummary> sessions = new TreeMap<>();
     /** The number of commands that are left out, by the id of their session. */
     private final Map<Long, Long> leftOut = new HashMap<>();
@@ -152,7 +152,7 @@ final class LossList {
         table.lines().forEach(line -> lines.add("  " + line));
     }
 
-    /** Adds the same facts to a JSON object. */
+    /** Adds the list of possible losses to a JSON object. */
     void put(final ObjectNode node) {
         node.put("afterIndex", lastIndex)
                 .put("highestKnownIndex", backup.highestIndex())

@@ -49,7 +49,7 @@ record NodeAnswers(long clusterId) {
      */
     int awaitLeader(final List<NodeProcess> awaited, final List<NodeProcess> nodes, final Duration timeout) {
         if (awaited.isEmpty()) {
-            // Java ends at once if it does not accept its flags.
+            // All nodes may have exited already, for example because the JVM rejected its flags.
             throw new ClusterException(withLogTail("no node is running", nodes.get(0)));
         }
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
@@ -89,7 +89,7 @@ record NodeAnswers(long clusterId) {
                 return 0;
             }
             leaderId = report.leaderId();
-            // A node that has joined from another folder or machine is not asked.
+            // A leader in another folder or on another machine is not asked. Trust the local nodes that report it.
             final boolean isElsewhere =
                     nodes.stream().noneMatch(own -> own.member().nodeId() == report.leaderId());
             leads |= (report.role() == NodeRole.LEADER || isElsewhere) && report.appliedIndex() > 0;

@@ -59,11 +59,11 @@ public final class NodeProcess {
     /** Makes the node ignore Ctrl-C and the closing of the terminal. Both should end only the program that started the node. */
     private static final String DETACHED = "trap '' HUP INT; exec \"$@\"";
 
-    /** Held while a process is started and recorded. A process that is not recorded could not be stopped later. */
+    /** Held while a process is started and its id is written to a file. Without that file, the process could not be stopped later. */
     private static final ReentrantLock STARTING = new ReentrantLock();
 
     static {
-        // On Ctrl-C, wait for a start in progress, and prevent new ones: this hook never releases the lock.
+        // On Ctrl-C, wait for a start in progress, and prevent further starts: this hook never releases the lock.
         Runtime.getRuntime().addShutdownHook(new Thread(STARTING::lock, "balsa-starts"));
     }
 
@@ -284,8 +284,8 @@ public final class NodeProcess {
         command.add("--config");
         command.add(settingsFile().toAbsolutePath().toString());
         if (monitoringPort != 0) {
-            // The port is passed as an argument. An older release does not know this setting, and would reject a file
-            // that contains it.
+            // Pass the port as an argument, not in the settings file. An older release does not know this setting, and
+            // would reject a file that contains it.
             command.add("--set");
             command.add(NodeSetting.MONITORING_PORT.key() + "=" + monitoringPort);
         }

@@ -27,7 +27,10 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
     private static final List<String> DEFAULT_JVM_ARGUMENTS =
             List.of("-XX:+UseSerialGC", "-Xms64m", "-Xmx256m", "-XX:MaxDirectMemorySize=4g", "-Xshare:auto");
 
-    /** Matches a line that has more than one flag: a second flag, a comment, a continuation backslash, or a value after a space. */
+    /**
+     * Matches a line that contains anything besides a single flag: a second flag, a comment, a continuation backslash, or a value after a
+     * space.
+     */
     private static final Pattern MORE_THAN_A_FLAG = Pattern.compile("\\s(-[XD]|#\\s|\\\\$)|^--[\\w-]+\\s");
 
     /** Settings that differ between nodes or clusters, and so cannot be part of a profile. */

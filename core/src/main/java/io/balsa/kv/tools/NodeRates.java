@@ -5,7 +5,7 @@ import io.balsa.monitoring.TimeDistribution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rates of a node between two status reports.
+ * The rates of a node, such as commands per second, between two status reports.
  *
  * @param before earlier report
  * @param now newest report
@@ -39,7 +39,8 @@ record NodeRates(StatusReport before, StatusReport now) {
     }
 
     private long perSecond(final long count) {
-        // Use the uptime that the node reports. It is exact even if the answer arrived late.
+        // Measure the interval with the uptime that the node reports, not with the local clock. The uptime is exact
+        // even if the answer arrived late.
         return Math.round(count * 1e3 / (now.uptimeMs() - before.uptimeMs()));
     }
 }

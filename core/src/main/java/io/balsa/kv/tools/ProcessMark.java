@@ -32,7 +32,7 @@ record ProcessMark(long pid, @Nullable String bootedStart, long startEpochMs, St
     private static final Path PROCESSES = Path.of("/proc");
     private static final Path BOOT = PROCESSES.resolve("sys/kernel/random/boot_id");
     /**
-     * Field numbers in {@code stat}, see proc(5). They count from the end of the program's name, because the name may contain any
+     * Field numbers in {@code stat}, see proc(5). Field 0 is the first field after the program's name, because the name may contain any
      * character.
      */
     private static final int STATE_FIELD = 0;
@@ -45,7 +45,7 @@ record ProcessMark(long pid, @Nullable String bootedStart, long startEpochMs, St
      */
     private static final Duration TOLERANCE = Duration.ofSeconds(3);
 
-    /** Returns the mark of a running process that uses a folder. */
+    /** Returns the data that identifies a running process. {@code folder} is the folder of its node. */
     static ProcessMark of(final ProcessHandle process, final Path folder) {
         return new ProcessMark(
                 process.pid(),

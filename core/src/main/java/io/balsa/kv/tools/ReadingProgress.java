@@ -21,7 +21,7 @@ final class ReadingProgress implements LongConsumer {
     private long nextNs;
     private long bytes;
 
-    /** Starts the clock. */
+    /** Starts to measure the reading time. */
     ReadingProgress(final PrintWriter err, final NanoClock clock) {
         this.err = err;
         this.clock = clock;

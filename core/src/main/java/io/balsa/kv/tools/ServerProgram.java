@@ -100,7 +100,7 @@ public final class ServerProgram implements Callable<Integer> {
                 + ProcessHandle.current().pid());
         node.awaitStop();
         if (asked.get()) {
-            // The shutdown hook ends the process.
+            // The node was stopped by a signal. Wait for the shutdown hook, which ends the process.
             hook.join();
         }
         Runtime.getRuntime().removeShutdownHook(hook);

@@ -36,7 +36,7 @@ public final class SettingsFile {
      */
     public static Properties read(final Path file) throws IOException {
         final Entries entries = new Entries(file);
-        // The class Properties skips only ASCII spaces, and would treat other spaces as a key.
+        // The class Properties skips only ASCII spaces, and would treat other leading spaces as part of a key.
         final String text = text(file).lines().map(SettingsFile::stripLeading).collect(Collectors.joining("\n"));
         try {
             entries.load(new StringReader(text));
@@ -78,7 +78,8 @@ public final class SettingsFile {
 
     /** Returns whether a part of a file's text was decoded correctly. */
     public static boolean isReadable(final String text) {
-        // UTF-16 without a byte order mark is decoded as UTF-8, with a zero next to each letter.
+        // A UTF-16 file without a byte order mark is wrongly decoded as UTF-8. Its text then has a zero character next
+        // to each letter.
         return text.indexOf(UNREADABLE) < 0 && text.indexOf('\0') < 0;
     }
 

@@ -148,7 +148,7 @@ final class StatusTable {
                 : "Replace these nodes, because most others agree: nodes=" + wrong;
     }
 
-    /** Returns a note about nodes that are too old for the active command version, or that prevent a newer version. */
+    /** Returns a note about nodes that are too old for the active command version, or that prevent the activation of a newer version. */
     private List<String> versions() {
         final int inForce = highest(StatusReport::commandVersion);
         final int newest = highest(StatusReport::newestCommandVersion);
@@ -188,7 +188,10 @@ final class StatusTable {
                 .orElse(0);
     }
 
-    /** Returns a warning if the nodes have logs of different origins. This happens when a majority has started again with empty disks. */
+    /**
+     * Returns a warning if the nodes have logs with different origins. The origin is an id that identifies the history of a log. Origins
+     * differ when a majority has started again with empty disks.
+     */
     private List<String> beginnings() {
         final Map<String, List<Integer>> nodes = new TreeMap<>();
         for (final Row row : rows) {
@@ -248,7 +251,7 @@ final class StatusTable {
                 row.address);
     }
 
-    /** Returns the first half of an origin, the id of a log's history. This half is enough to distinguish two origins. */
+    /** Returns the first half of a log's origin id, as text. This half is enough to distinguish two origins. */
     private static String origin(final long number) {
         return number == 0 ? NONE : Origin.text(number).substring(0, Integer.BYTES * 2);
     }

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the commands to the store, with the rights of the user. */
+/** Creates the store clients for the subcommands, with the rights of the user. */
 final class StoreClients {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 

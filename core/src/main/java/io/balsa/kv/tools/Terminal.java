@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Shows changing text on the whole screen of a terminal, and waits for the key q.
  *
- * <p>The text appears on the terminal's alternate screen, so that the previous output returns at the end. The program {@code stty} makes
- * the terminal pass on each key at once, without waiting for Enter. If {@code stty} does not work, only Ctrl-C ends the display.
+ * <p>The text appears on the terminal's alternate screen, so that the terminal shows its previous contents again when the display ends. The
+ * program {@code stty} makes the terminal pass on each key at once, without waiting for Enter. If {@code stty} does not work, only Ctrl-C
+ * ends the display.
  *
  * <p>Threading: one owner.
  */
@@ -97,7 +98,7 @@ final class Terminal implements Screen {
                 quit.countDown();
             }
         } catch (final IOException e) {
-            // There is no keyboard. Ctrl-C still works.
+            // Standard input cannot be read, so the key q has no effect. Ctrl-C still works.
         }
     }
 

@@ -30,7 +30,7 @@ import java.util.List;
  */
 public final class TestAuthority {
     private static final String AUTHORITY = "authority";
-    /** The permissions of the files protect the keys. But keytool still requires a password. */
+    /** This password is not secret; it exists only because keytool requires one. File permissions protect the private keys. */
     private static final String PASSWORD = "balsa-test";
 
     private final Path folder;

@@ -23,7 +23,7 @@ final class TopCommand implements Callable<Integer> {
     private static final Duration FIRST_INTERVAL = Duration.ofMillis(250);
 
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
-    /** A new connection needs several round trips. */
+    /** Time limit for a new connection, which needs several round trips. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
     private final Supplier<ClusterFolder> localCluster;

@@ -33,7 +33,7 @@ final class TypedArguments {
         try {
             commandLine = Files.readAllBytes(COMMAND_LINE);
         } catch (final IOException e) {
-            commandLine = new byte[0]; // Not on Linux.
+            commandLine = new byte[0]; // This file exists only on Linux.
         }
         return of(decoded, commandLine);
     }
@@ -54,8 +54,8 @@ final class TypedArguments {
     }
 
     /**
-     * Returns whether a word of the command line can be the source of a decoded argument. The two may differ only in non-ASCII and replaced
-     * characters.
+     * Returns whether a word of the command line can be the source of a decoded argument. The word and the argument may differ only in
+     * non-ASCII characters, and in characters that Java could not decode.
      */
     private static boolean isSame(final String decoded, final String word) {
         return certain(decoded).equals(certain(word));

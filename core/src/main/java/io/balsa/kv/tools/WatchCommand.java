@@ -58,8 +58,8 @@ final class WatchCommand implements Callable<Integer> {
         final KvRange range = keys.range();
         final Printer printer = new Printer(out, count == null ? Long.MAX_VALUE : count);
         try (KvClient client = store.connect()) {
-            // Check the user's rights with a read, which fails if they are missing. A watch would wait for the rights
-            // without a message.
+            // Check the user's rights with a read, which fails if they are missing. A watch would not fail: it would
+            // wait silently until the user gets the rights.
             client.read(KvRead.of(range).countOnly());
             final KvWatch watch = since == null ? client.watch(range, printer) : client.watch(range, since, printer);
             final long intervalSeconds = progressSeconds == null ? Long.MAX_VALUE : progressSeconds;
@@ -87,8 +87,8 @@ final class WatchCommand implements Callable<Integer> {
         }
 
         /**
-         * Prints the progress. Prints nothing after the last wanted change, because the revision could then include changes that were not
-         * printed.
+         * Prints the revision up to which all changes were printed. Prints nothing once the requested number of changes is reached, because
+         * the revision could then include changes that were not printed.
          */
         synchronized void printProgress(final long revision) {
             if (left > 0) {
