@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether a request may be executed, and keeps the users, their rights and their tokens.
  *
- * <p>While the rights are not enabled, the check costs one comparison per request.
+ * <p>While the rights are not enabled, this decision costs only one comparison per request.
  *
  * <p>Threading: the state machine's thread.
  */
@@ -41,7 +41,7 @@ final class KvAccess {
         permits = new KvPermits(store, request);
     }
 
-    /** Reads the rights after a snapshot was loaded. */
+    /** Reads the rights from the store. Called after a snapshot was loaded. */
     void reload() {
         final byte[] bytes = storedRights();
         rights = bytes.length == 0 ? KvRights.NONE : KvRights.decode(ByteBuffer.wrap(bytes));
@@ -160,7 +160,7 @@ final class KvAccess {
         response.length(at + KvPassword.SALT_LENGTH + Integer.BYTES);
     }
 
-    /** Replaces the rights, if the request names their current version. Users whose password has changed must log in again. */
+    /** Replaces the rights if the request's argument equals their current version. Users whose password has changed must log in again. */
     void change(final ResponseWriter response) {
         if (request.argument() != version()) {
             KvResultWriter.answer(response, KvStatus.MISMATCH, version());
@@ -214,7 +214,7 @@ final class KvAccess {
         return password == null ? null : new UnsafeBuffer(password.verifier());
     }
 
-    /** Returns the number of changes of the rights. */
+    /** Returns the version of the rights, which counts how often they were changed. */
     private long version() {
         final BPlusTree system = store.system();
         system.seek(RIGHTS, 0, RIGHTS.capacity());

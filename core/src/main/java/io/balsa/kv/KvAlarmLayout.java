@@ -7,11 +7,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes the requests about alarms. A client raises an alarm to report that a member has no space. Until all alarms are disarmed, the store
- * rejects puts and new leases with {@link KvStatus#ALARM}.
+ * Encodes the requests about alarms. A client raises an alarm to report that a member has run out of storage space. Until all alarms are
+ * disarmed, the store rejects puts and new leases with {@link KvStatus#ALARM}.
  *
  * <p>The argument of a command is the id of the member, which may be any number. {@link KvResponses#revision} decodes the response to a
- * command. The response to the query has the member ids after its header, eight bytes each, little endian.
+ * command. The response to the query contains the member ids after its header, eight bytes each, little endian.
  *
  * <p>Threading: stateless.
  */

@@ -18,7 +18,7 @@ final class KvAlarms {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
     private final RevisionStore store;
-    /** A copy of the stored ids, so that a put needs no lookup. */
+    /** The ids of the members with an alarm, copied from the store. So a put can check for alarms without a search in the store. */
     private final UnsafeBuffer memberIds = new UnsafeBuffer(new byte[KvAlarmLayout.MOST * Long.BYTES]);
 
     private int lengthBytes;
@@ -27,7 +27,7 @@ final class KvAlarms {
         this.store = store;
     }
 
-    /** Reads the alarms after a snapshot was loaded. */
+    /** Reads the alarms from the store. Called after a snapshot was loaded. */
     void reload() {
         final BPlusTree system = store.system();
         lengthBytes = system.seek(KEY, 0, KEY.capacity()) ? system.valueLength() : 0;

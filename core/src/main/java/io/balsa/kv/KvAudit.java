@@ -12,18 +12,19 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A store that reports which user changes a key, for {@link io.balsa.backup.LogHistory}. This class checks the key after each command and
- * each timer. So it also reports changes by transactions and by leases. It never reports a command that was rejected or repeated.
+ * each timer. So it also reports changes caused by a transaction or by the end of a lease. It never reports a command that was rejected or
+ * repeated.
  *
  * <p>Threading: one thread.
  */
 public final class KvAudit implements TimedStateMachine {
     /** How the user of a change was identified. */
     public enum Proof {
-        /** The client named no user. */
+        /** The client did not identify a user. */
         NONE,
-        /** The certificate of the session. */
+        /** The user was identified by the client certificate of the session. */
         CERTIFICATE,
-        /** The token of a login with a password. */
+        /** The user was identified by the token from a login with a password. */
         LOGIN,
         /** No client made the change: the lease of the key has expired. */
         EXPIRY

@@ -97,7 +97,7 @@ final class KvBlockCheck {
         };
     }
 
-    /** Returns whether the key or range is valid. A key must not be empty, and a single key has no end. */
+    /** Returns whether the key or range is valid. For a single key, the key must not be empty, and the field {@code end} must be empty. */
     private static boolean isKeyOrRange(final DirectBuffer buffer, final int offset) {
         return switch (KvItemLayout.scope(buffer, offset)) {
             case 0 -> KvItemLayout.keyLength(buffer, offset) > 0 && KvItemLayout.endLength(buffer, offset) == 0;

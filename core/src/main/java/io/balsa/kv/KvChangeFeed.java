@@ -44,7 +44,10 @@ final class KvChangeFeed {
         response.length(used);
     }
 
-    /** Adds whole revisions to the response, as many as fit. If even the first revision does not fit, only a part of it is added. */
+    /**
+     * Adds the changes of as many complete revisions as fit into the response. If even the first revision does not fit, only some of its
+     * changes are added.
+     */
     private void collect(final KvItem request) {
         final long firstRevision = request.number();
         long revision = firstRevision;
@@ -81,7 +84,10 @@ final class KvChangeFeed {
         KvChanges.putNext(buffer, Math.max(firstRevision, store.revision() + 1), 0);
     }
 
-    /** Adds the current change. Returns false if it does not fit. The first change is always added, but its values may be truncated. */
+    /**
+     * Adds the current change. Returns false if it does not fit. The first change of a response is always added, but its values may be
+     * truncated.
+     */
     private boolean add(final boolean withPrevious) {
         final boolean isDelete = cursor.isDelete();
         final boolean hasPrevious = withPrevious && cursor.hasBefore();

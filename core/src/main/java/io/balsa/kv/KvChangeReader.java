@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class KvChangeReader {
     /**
-     * The previous records of one transaction may use the heap size divided by this number. Without a limit, the previous records of a
-     * delete could be larger than the whole heap.
+     * The records that one transaction has replaced or deleted may use at most the heap size divided by this number. Without a limit, the
+     * records of one range delete could be larger than the whole heap.
      */
     private static final int HEAP_SHARE = 16;
 
@@ -25,8 +25,8 @@ final class KvChangeReader {
     }
 
     /**
-     * @param mostPreviousBytes limit for the previous values of a transaction that needs several responses. Above this limit, the previous
-     *     values are omitted
+     * @param mostPreviousBytes maximum total length of the previous values, for a transaction that needs several responses. Above this
+     *     limit, the previous values are omitted
      */
     KvChangeReader(final UnaryOperator<byte[]> queries, final long mostPreviousBytes) {
         this.queries = queries;
@@ -61,8 +61,8 @@ final class KvChangeReader {
             }
             part = part(range, unfinished, part.skipped(), flags | KvItemLayout.WITH_COMPACTED);
             if (part.revision() < unfinished) {
-                // This answer came from another node, which is behind. An incomplete revision must not be returned, so
-                // the caller reads everything again.
+                // This response came from another node, which has not applied the unfinished revision yet. An
+                // incomplete revision must not be returned, so the caller must read again from fromRevision.
                 return new KvChanges(part.revision(), fromRevision, 0, List.of());
             }
         }

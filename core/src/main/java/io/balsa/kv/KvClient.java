@@ -242,8 +242,8 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Reads all entries whose keys begin with a prefix, page by page. Each page shows one moment. A later page may show writes that an
-     * earlier page does not show.
+     * Reads all entries whose keys begin with a prefix, page by page. Each page shows the store at one point in time. A later page may show
+     * writes that an earlier page does not show.
      *
      * @param limit maximum number of entries, 0 for all
      * @param keysOnly true to omit the values
@@ -279,10 +279,10 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Completes the result of a transaction: reads the records and values that did not fit into the response. Each added record shows the
-     * state that its operation saw.
+     * Completes the result of a transaction: reads the records and values that did not fit into the response. Each added record is read as
+     * it was when its operation was executed.
      *
-     * @throws KvException with {@link KvStatus#COMPACTED} if the history does not contain that state; the transaction remains in effect
+     * @throws KvException with {@link KvStatus#COMPACTED} if the history does not contain these records; the transaction remains in effect
      */
     public KvTxnResult complete(final KvTxn transaction, final KvTxnResult result) {
         final KvPagedTxn paged = new KvPagedTxn(transaction, result);
@@ -430,7 +430,7 @@ public final class KvClient implements AutoCloseable {
         connection.close();
     }
 
-    /** Reads an entry that was too large for the response of a scan. Adds nothing if the key was deleted since. */
+    /** Reads an entry that was too large for the response of a scan. Adds nothing if the key was deleted after the scan. */
     private void addSeparately(final List<KvEntry> entries, final byte[] key) {
         final KvEntry entry = get(key);
         if (entry != null) {

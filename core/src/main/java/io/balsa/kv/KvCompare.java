@@ -12,9 +12,9 @@ public final class KvCompare {
     public enum Relation {
         /** Equal. */
         EQUAL,
-        /** Greater than expected. */
+        /** The property is greater than the expected value. */
         GREATER,
-        /** Less than expected. */
+        /** The property is less than the expected value. */
         LESS,
         /** Not equal. */
         NOT_EQUAL
@@ -30,7 +30,7 @@ public final class KvCompare {
         MOD_REVISION,
         /** The value. */
         VALUE,
-        /** The lease. */
+        /** The id of the key's lease, 0 if it has none. */
         LEASE
     }
 

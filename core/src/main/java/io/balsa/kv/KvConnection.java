@@ -8,7 +8,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The connection and the watch threads of a client. The clients that {@code reading} and {@code login} return share them.
+ * The connection and the watch threads of a client. They are shared with each client that {@code KvClient.reading} or
+ * {@code KvClient.login} returns.
  *
  * <p>Threading: any thread.
  */
@@ -19,7 +20,7 @@ final class KvConnection implements AutoCloseable {
     private static final ReadMode RECENT = ReadMode.localWithin(Duration.ofSeconds(2));
 
     private final AutoCloseable connection;
-    /** One hub for each user, because users may read different keys. */
+    /** One hub for each user, because users may have the rights to read different keys. */
     private final Map<Function<ReadMode, UnaryOperator<byte[]>>, KvWatchHub> hubs = new HashMap<>();
 
     KvConnection(final AutoCloseable connection) {

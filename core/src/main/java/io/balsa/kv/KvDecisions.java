@@ -21,12 +21,12 @@ final class KvDecisions {
         count++;
     }
 
-    /** Returns to the first decision. */
+    /** Moves the read position back to the first decision. */
     void restart() {
         next = 0;
     }
 
-    /** Returns the next decision without moving. */
+    /** Returns the next decision, and keeps the read position. */
     boolean peek() {
         return decisions[next];
     }

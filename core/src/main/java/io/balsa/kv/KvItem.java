@@ -60,7 +60,7 @@ final class KvItem {
         return keyLength;
     }
 
-    /** Returns the offset of the first key after the range. The length of this key is 0 if there is no upper bound. */
+    /** Returns the offset of the range's end key, which is exclusive. The length of this key is 0 if the range has no upper bound. */
     int rangeEndOffset() {
         return keyOffset() + keyLength;
     }
@@ -87,7 +87,7 @@ final class KvItem {
                 && (endLength == 0 || KeyOrder.compare(key, keyAt, length, buffer, rangeEndOffset(), endLength) < 0);
     }
 
-    /** Returns an option of a read. */
+    /** Returns an option of a read. {@code index} is a constant such as {@code KvRead.LIMIT}. */
     long option(final int index) {
         return KvItemLayout.option(buffer, valueOffset(), index);
     }

@@ -47,13 +47,13 @@ final class KvItemLayout {
 
     /** Return the records as they were before the operation. */
     static final int WITH_PREVIOUS = 1;
-    /** Keep the value of the key. */
+    /** A put keeps the current value of the key. */
     static final int KEEP_VALUE = 2;
-    /** Keep the lease of the key. */
+    /** A put keeps the current lease of the key. */
     static final int KEEP_LEASE = 4;
-    /** Return no values. */
+    /** A read returns only the keys, without their values. */
     static final int KEYS_ONLY = 8;
-    /** Return no records. */
+    /** A read returns only the number of keys, and no records. */
     static final int COUNT_ONLY = 16;
     /** Also return compacted changes, if the node still has them. */
     static final int WITH_COMPACTED = 32;
@@ -61,7 +61,10 @@ final class KvItemLayout {
     /** Bit in the field {@code order} of a read that selects descending order. The other bits are a {@link KvSort}. */
     static final int DESCENDING = 0x80;
 
-    /** Length of a read's options: the limit, four revision bounds, and the offset of the first value byte. Each option has eight bytes. */
+    /**
+     * Length of a read's options, which have eight bytes each. They are the record limit, four revision bounds, and the offset at which
+     * each returned value starts.
+     */
     static final int READ_OPTIONS_LENGTH = 48;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -95,7 +98,7 @@ final class KvItemLayout {
         return unsigned(buffer, offset + 4);
     }
 
-    /** Writes a header and the keys of a range. Returns the offset of the value. */
+    /** Writes the header of an item, and the start and end key of its range. Returns the offset of the item's value. */
     static int putItem(
             final MutableDirectBuffer buffer,
             final int offset,
@@ -157,7 +160,7 @@ final class KvItemLayout {
         return buffer.getLong(offset + 16, ORDER);
     }
 
-    /** Returns an option of a read. {@code value} is the offset of the value. */
+    /** Returns an option of a read. {@code value} is the offset of the item's value field, which contains the options. */
     static long option(final DirectBuffer buffer, final int value, final int index) {
         return buffer.getLong(value + index * Long.BYTES, ORDER);
     }

@@ -21,7 +21,7 @@ final class KvKeys {
 
     void put(final long index, final ResponseWriter response) {
         final boolean tooLarge = request.valueLength() > KvRequestLayout.MAX_VALUE_LENGTH;
-        // A plain put needs no seek here, because the tree seeks the key itself.
+        // A put without a condition needs no seek here, because the tree seeks the key itself.
         if (tooLarge || request.operation() != KvRequestLayout.PUT) {
             seek();
             final long found = store.current().version();

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Creates, renews and ends leases. Each lease has a timer with the same id, which expires when the lease ends.
  *
  * <p>Leases are paused while the cluster has no leader, because no client can renew them then. While there are leases, a timer (the
- * <em>pulse</em>) expires each second to detect these pauses. If the pulse is late, or if the leader has changed, all leases are extended
- * by the time since the previous pulse. This extension is called <em>lost time</em>. It also protects the leases if the clock of a new
- * leader is ahead.
+ * <em>pulse</em>) expires each second to detect these periods. If the pulse is late, or if the leader has changed, all leases are extended
+ * by the time since the previous pulse. This extension is called <em>lost time</em>. It also prevents leases from ending early if a new
+ * leader's clock is ahead of the old leader's clock.
  *
  * <p>There may be very many leases, so the pulse only updates the total lost time. When the timer of a lease expires, the lease is extended
  * by the time that was lost since its last renewal.
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the state machine's thread.
  */
 final class KvLeases {
-    /** The time of a command can be behind the real time by this many milliseconds. So each lease gets this much extra time. */
+    /** The timestamp of a command can be up to this many milliseconds behind the real time. So each lease gets this much extra time. */
     static final int TIME_STEP_MS = 100;
 
     /** Id of the timer that expires each second. No lease has this id. */
@@ -41,11 +41,11 @@ final class KvLeases {
      * batches, the node answers the other members. Without these breaks, the leader could lose leadership.
      */
     private static final int KEYS_AT_ONCE = 10_000;
-    /** Key of the entry for the total lost time. The version field of this entry contains the time in milliseconds. */
+    /** Key in the store's system map. The version field of its entry contains the total lost time in milliseconds. */
     private static final UnsafeBuffer LOST = new UnsafeBuffer("lost".getBytes(US_ASCII));
     /**
-     * Key of the entry whose version field contains the term of the last pulse. The entry exists since
-     * {@link KvRequestLayout#LEASE_TERMS_SINCE}.
+     * Key in the store's system map. The version field of its entry contains the Raft term of the last pulse. The entry is written only if
+     * the command version is at least {@link KvRequestLayout#LEASE_TERMS_SINCE}.
      */
     private static final UnsafeBuffer TERM = new UnsafeBuffer("leader".getBytes(US_ASCII));
 
@@ -143,7 +143,8 @@ final class KvLeases {
             store(TERM, timers().expiryTerm());
         }
         if (hasLostTime) {
-            // Count from the previous pulse, because the old leader may have stopped at any time after it.
+            // All time since the previous pulse counts as lost, because the old leader may have stopped at any time
+            // after that pulse.
             store(LOST, lostMs() + nowMs - pulseMs + PULSE_MS);
         }
         if (id != PULSE) {
@@ -170,7 +171,7 @@ final class KvLeases {
         return stored(LOST);
     }
 
-    /** Returns a stored number, 0 if there is none. */
+    /** Returns the number that the store's system map contains under this name, or 0 if there is none. */
     private long stored(final UnsafeBuffer name) {
         store.system().seek(name, 0, name.capacity());
         return store.system().version();
@@ -180,7 +181,7 @@ final class KvLeases {
         store.system().put(name, 0, name.capacity(), name, 0, 0, number);
     }
 
-    /** Returns how long a lease was paused since its timer was set. */
+    /** Returns the time that was lost since the lease's timer was set. The lease must still be extended by this time. */
     private long missingMs(final long id) {
         return lostMs() - leases.lostMs(id);
     }

@@ -56,7 +56,7 @@ public final class KvLock implements AutoCloseable {
         }
     }
 
-    /** Checks that the client still has its key. Otherwise, the next client may hold the lock already. */
+    /** Checks that the client's key still exists. If the key was deleted, the next waiting client may already hold the lock. */
     private static void checkKey(final KvClient newest, final byte[] key, final long token) {
         final KvRecords own = newest.read(KvLockKeys.own(key, token));
         if (own.records().isEmpty()) {
@@ -65,11 +65,11 @@ public final class KvLock implements AutoCloseable {
         }
     }
 
-    /** Waits until there is no older key. Returns false if that takes too long. */
+    /** Waits until the lock has no key that is older than this client's key. Returns false if {@code endNs} is reached first. */
     private static boolean awaitTurn(
             final KvClient client, final KvLockKeys keys, final byte[] key, final long token, final long endNs)
             throws InterruptedException {
-        // A node that is behind may not know the older keys yet.
+        // Use linearizable reads: a node that is behind the leader may not have the older keys of the lock yet.
         final KvClient newest = client.reading(ReadMode.LINEARIZABLE);
         while (true) {
             final KvRecords older = newest.read(keys.previous(token));

@@ -41,7 +41,8 @@ public final class KvLockKeys {
 
     /**
      * Returns the read that finds the previous client in the queue. The client waits until the previous client's key is deleted, and then
-     * reads again. If the read finds no key, the client holds the lock. So a release wakes only one client.
+     * reads again. If the read finds no key, the client holds the lock. Each client waits only for the previous client, so releasing the
+     * lock wakes only one client.
      *
      * @param token create revision of the client's key
      */

@@ -24,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class KvLogin {
     /** Length of a token in bytes. */
     static final int TOKEN_LENGTH = 16;
-    /** Token that all nodes of this process accept for queries. */
+    /** Token that gives a query all rights. Only the nodes that run in this process accept it. */
     static final byte[] OF_THIS_PROCESS = newToken();
 
     private KvLogin() {}
@@ -66,7 +66,10 @@ public final class KvLogin {
         return wrapped;
     }
 
-    /** Returns a query that any node of this process executes with all rights. The caller must check the rights of its users. */
+    /**
+     * Returns a query that any node of this process executes with all rights. A caller that acts for a user must check that user's rights
+     * itself.
+     */
     public static byte[] asThisProcess(final byte[] query) {
         return asUser(OF_THIS_PROCESS, query);
     }

@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread at a time.
  */
 public final class KvPagedRead {
-    /** Maximum number of attempts. An attempt fails if the revision of its first part can no longer be read. */
+    /** Maximum number of attempts to read all parts. An attempt fails if a later part cannot be read at the revision of the first part. */
     private static final int MOST_ATTEMPTS = 10;
 
     private final KvRead read;
-    /** The read sees only this many changes of its revision; 0 means all changes. */
+    /** The read sees only the first {@code changeCount} changes of the transaction at its revision; 0 means all changes. */
     private final long changeCount;
 
     private final List<KvRecord> records = new ArrayList<>();
-    /** Revision of all parts. For a read of the newest revision, it is 0 until the first response. */
+    /** The revision at which all parts are read. For a read of the newest revision, it is 0 until the first response. */
     private long revision;
 
     private @Nullable KvRecords first;
@@ -52,7 +52,10 @@ public final class KvPagedRead {
         this(read, first, revision, 0);
     }
 
-    /** Reads the remaining records of an operation in a transaction. It sees the first {@code changeCount} changes of the transaction. */
+    /**
+     * Reads the remaining records of an operation in a transaction. The read sees only the first {@code changeCount} changes of the
+     * transaction.
+     */
     KvPagedRead(final KvRead read, final KvRecords first, final long revision, final long changeCount) {
         this.read = read;
         this.changeCount = changeCount;
@@ -73,7 +76,7 @@ public final class KvPagedRead {
     }
 
     /**
-     * Adds the response to the last query.
+     * Processes the response to the last query, and adds its records to the result.
      *
      * @throws KvException if the store rejected the query
      */
@@ -139,8 +142,8 @@ public final class KvPagedRead {
     }
 
     /**
-     * Adds the next bytes of the last value. If one transaction has both set and replaced the value, a read at that revision does not find
-     * the value. The value then stays truncated.
+     * Adds the next bytes to the value of the last record. If a transaction has set this value and then replaced it, a read at the
+     * transaction's revision does not find the value. The value then stays truncated.
      */
     private void addToValue(final List<KvRecord> same) {
         final int last = records.size() - 1;

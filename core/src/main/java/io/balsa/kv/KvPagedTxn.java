@@ -8,7 +8,7 @@ import java.util.List;
  * Completes the result of a transaction whose records did not fit into one response.
  *
  * <p>An operation sees the changes of the operations before it, but not the changes of later operations. So its remaining records are read
- * from the history, at the operation's position among the changes of the revision. Each put is one change, and each deleted key is one
+ * from the history, in the state directly after the changes of the earlier operations. Each put is one change, and each deleted key is one
  * change.
  *
  * <p>The caller runs all {@link #reads} to their end, and then calls {@link #result}.
@@ -28,7 +28,7 @@ public final class KvPagedTxn {
             return operation instanceof KvPut ? 1 : result.count();
         }
 
-        /** Returns the read that finds the records of the result. */
+        /** Returns a read of the keys that this step's operation has read or changed. */
         KvRead read() {
             if (operation instanceof KvRead read) {
                 return read;
@@ -72,7 +72,7 @@ public final class KvPagedTxn {
     }
 
     /**
-     * @param before number of changes before the step
+     * @param before number of changes that the transaction made before this step
      * @param all number of changes of the whole transaction
      */
     private KvPagedRead continued(final Step step, final long before, final long all) {

@@ -39,7 +39,7 @@ public record KvPassword(byte[] salt, int iterations, byte[] verifier) {
     }
 
     static byte[] key(final String password, final byte[] salt, final int iterations) {
-        // The algorithm does not accept an empty password.
+        // Append a newline, because the key derivation does not accept an empty password.
         final char[] characters = (password + '\n').toCharArray();
         try {
             return SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")

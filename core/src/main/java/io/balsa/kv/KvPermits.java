@@ -7,8 +7,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Finds out which keys a request reads and writes, and whether a user has the rights for them.
  *
- * <p>A transaction needs the rights for all its operations, even for operations that are not executed. Otherwise, a user could learn about
- * keys from the refusal.
+ * <p>A transaction needs the rights for all its operations, even for operations that are not executed. Otherwise, a rejection would show
+ * which branch was chosen, and so reveal information about keys.
  *
  * <p>Threading: the state machine's thread.
  */
@@ -77,7 +77,8 @@ final class KvPermits {
         final KvRange range = range(item);
         final boolean isWrite = kind != KvItemLayout.READ;
         final boolean isRead = !isWrite || item.has(KvItemLayout.WITH_PREVIOUS);
-        // A put with a lease needs the right to write all keys of that lease, because they are deleted together.
+        // A put with a lease needs the right to write all keys of that lease, because all these keys are deleted
+        // together when the lease ends.
         return (!isWrite || rights.allows(user, range, true))
                 && (!isRead || rights.allows(user, range, false))
                 && (kind != KvItemLayout.PUT || ownsLease(rights, user, item.number(), true));

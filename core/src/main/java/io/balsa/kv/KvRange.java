@@ -29,8 +29,8 @@ public record KvRange(byte[] from, byte[] to, boolean isOneKey) {
 
     /** Returns all keys from {@code from} up to but excluding {@code to}. */
     public static KvRange between(final byte[] from, final byte[] to) {
-        // No key is less than an empty end, so the range is empty. But in this record, an empty end means "no upper
-        // bound", so use another empty range.
+        // If `to` is empty, no key is less than it, so the range must contain no keys. But the constructor treats an
+        // empty `to` as "no upper bound". So use a range whose start equals its end.
         return to.length == 0 ? new KvRange(new byte[1], new byte[1], false) : new KvRange(from, to, false);
     }
 

@@ -7,14 +7,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Reads the records of a range, either as a query of its own or within a transaction.
  *
- * <p>A response contains as many records as fit. If {@link KvRecords#isCut} is true, send the same read again with two changes. Set
- * {@link #revision} to {@link KvRecords#revision}, and set {@link #after} to the last key. All parts then show the same revision. To
- * continue a read of a transaction, use {@link KvPagedTxn}.
+ * <p>A response contains as many records as fit. If {@link KvRecords#isCut} is true, send the same read again with two modified settings.
+ * Set {@link #revision} to {@link KvRecords#revision}, and set {@link #after} to the last key. All parts then show the same revision. To
+ * continue a read that was part of a transaction, use {@link KvPagedTxn}.
  *
  * <p>Threading: one thread until it is encoded. Ownership: arrays are not copied and must not change.
  */
 public final class KvRead implements KvOperation {
-    /** Positions of the options in the layout. */
+    /** Indexes of the options in an encoded read. */
     static final int LIMIT = 0;
 
     static final int MIN_MOD_REVISION = 1;
@@ -101,7 +101,9 @@ public final class KvRead implements KvOperation {
         return toQuery(0);
     }
 
-    /** @param changeCount the read sees only this many changes of its revision; 0 means all changes */
+    /**
+     * @param changeCount the read sees only the first {@code changeCount} changes of the transaction at its revision; 0 means all changes
+     */
     byte[] toQuery(final long changeCount) {
         final byte[] bytes = new byte[KvRequestLayout.HEADER_LENGTH + length()];
         final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
@@ -123,7 +125,8 @@ public final class KvRead implements KvOperation {
         final KvRead rest = new KvRead(range);
         System.arraycopy(options, 0, rest.options, 0, OPTIONS);
         if (options[LIMIT] > 0) {
-            // The remaining limit is never 0, because a result with all requested records needs no further part.
+            // The remaining limit never becomes 0, which would mean "no limit". A result that has reached its limit is
+            // not continued.
             rest.options[LIMIT] -= records.size();
         }
         rest.flags = flags;

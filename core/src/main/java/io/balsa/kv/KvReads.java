@@ -46,7 +46,10 @@ final class KvReads {
         runShown(read, results);
     }
 
-    /** Executes a read that sees only the first changes of its revision. All changes of that revision must be in the history. */
+    /**
+     * Executes a read that sees only the first {@code changeCount} changes of the transaction at its revision. All changes of that revision
+     * must be in the history.
+     */
     void runInside(final KvItem read, final long changeCount, final KvResultWriter results) {
         store.showInside(cursor, read.number(), changeCount);
         runShown(read, results);
@@ -63,7 +66,8 @@ final class KvReads {
             results.endResult(flags, exists ? 1 : 0, store.revision());
             return;
         }
-        // Counting visits all keys of the range, so only the first part of a long read does it.
+        // Counting visits all keys of the range. So if a read needs several responses, only the first response contains
+        // the count.
         final boolean isFirst = read.afterLength() == 0;
         final long count = isFirst ? countShown(read) : 0;
         int flags = 0;

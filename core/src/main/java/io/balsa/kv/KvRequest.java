@@ -31,8 +31,9 @@ final class KvRequest {
     /**
      * Wraps and validates a request.
      *
-     * @param version the active command version. An operation of a later version is treated as unknown, as older releases treat it
-     * @return {@link KvStatus#OK}, or the reason why the request is invalid; the accessors are then undefined
+     * @param version the active command version. An operation that needs a higher version is rejected as unknown, so that the result is the
+     *     same as on older releases
+     * @return {@link KvStatus#OK}, or the reason why the request is invalid. For an invalid request, the accessors are undefined
      */
     KvStatus wrap(final DirectBuffer source, final int offset, final int length, final int version) {
         if (length < HEADER_LENGTH) {

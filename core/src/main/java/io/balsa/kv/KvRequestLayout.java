@@ -62,7 +62,7 @@ public final class KvRequestLayout {
     static final int ALARMS_SINCE = 4;
     /** First command version in which leases are extended at each change of leader, even if the change is very fast. */
     static final int LEASE_TERMS_SINCE = 5;
-    /** First command version in which a read can show the state inside a transaction. */
+    /** First command version in which a read can show the state between two operations of a transaction. */
     static final int INNER_READS_SINCE = 5;
     /** Number of bytes before the key. */
     public static final int HEADER_LENGTH = 16;
@@ -146,7 +146,7 @@ public final class KvRequestLayout {
 
     /**
      * Returns the command version that introduced an operation. Queries have a version, too, because a client can send a query as a
-     * command. Releases that do not know an operation do not check its contents.
+     * command. An older release rejects an unknown operation without checking the rest of the request.
      */
     static int sinceVersion(final int operation) {
         return switch (operation) {
@@ -177,7 +177,7 @@ public final class KvRequestLayout {
         return buffer.getByte(offset + OPERATION_OFFSET) & 0xFF;
     }
 
-    /** Returns the version of the layout. */
+    /** Returns the version number of the request format. */
     public static int format(final DirectBuffer buffer, final int offset) {
         return buffer.getByte(offset + FORMAT_OFFSET) & 0xFF;
     }

@@ -98,7 +98,7 @@ public final class KvResponseLayout {
         buffer.putLong(VERSION_OFFSET, version, ORDER);
     }
 
-    /** Writes the last field of a command's response, at offset 0. */
+    /** Writes the key's previous version into a command's response. The response starts at offset 0. */
     public static void putPreviousVersion(final MutableDirectBuffer buffer, final long version) {
         buffer.putLong(PREVIOUS_VERSION_OFFSET, version, ORDER);
     }
@@ -122,7 +122,7 @@ public final class KvResponseLayout {
         return buffer.getByte(offset + STATUS_OFFSET) & 0xFF;
     }
 
-    /** Returns the version of the layout. */
+    /** Returns the version number of the response format. */
     public static int format(final DirectBuffer buffer, final int offset) {
         return buffer.getByte(offset + FORMAT_OFFSET) & 0xFF;
     }

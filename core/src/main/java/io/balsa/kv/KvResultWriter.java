@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class KvResultWriter {
     private MutableDirectBuffer buffer = new UnsafeBuffer(0, 0);
-    /** Number of bytes that may be used, not counting the space reserved for the headers of later results. */
+    /** The capacity of the response in bytes, minus the space reserved for the headers of later results. */
     private int limit;
 
     private int used;
@@ -25,7 +25,7 @@ final class KvResultWriter {
      * Begins a response.
      *
      * @param resultCount number of results, including the results of nested transactions
-     * @return false if not even the headers fit
+     * @return false if the headers of the results alone do not fit into the response
      */
     boolean begin(final ResponseWriter target, final int resultCount) {
         buffer = target.buffer();
@@ -48,7 +48,7 @@ final class KvResultWriter {
     /**
      * Adds a record. If the value of a result's first record does not fit, only the first bytes of the value are added.
      *
-     * @param valueFrom offset of the first value byte
+     * @param valueFrom offset within the value of the first byte to add
      * @return false if the record does not fit
      */
     boolean add(final RecordView entry, final boolean withValue, final int valueFrom) {

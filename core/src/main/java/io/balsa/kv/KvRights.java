@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * The rights to read and write keys. A user has roles, and a role has permissions for ranges of keys. Users with the role {@link #ROOT} may do
  * everything.
  *
- * <p>Immutable. The maps are in the order of names.
+ * <p>Immutable. The maps are sorted by name.
  *
- * @param isEnabled whether each request needs a user; at first, every client may do everything
+ * @param isEnabled whether each request needs a user. If false, as in a new store, every client may do everything
  * @param users the users, by name
  * @param roles permissions of each role, by its name
  */
@@ -76,7 +76,7 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
         return new KvRights(isEnabled, fewer, changed);
     }
 
-    /** Returns these rights, enabled or disabled. */
+    /** Returns a copy of these rights that is enabled or disabled. */
     public KvRights enabled(final boolean enable) {
         return new KvRights(enable, users, roles);
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sorts the records of a read. The sort visits the whole range. It keeps only the first records in the requested order, as many as fit into
- * the response. In a sort by value, the values count towards this limit even if the read returns only keys.
+ * the response. In a sort by value, the values count towards the size of the response, even if the read returns only keys.
  *
  * <p>Threading: the state machine's thread. Ownership: buffers are borrowed for the call.
  */
@@ -105,7 +105,7 @@ final class KvSortedReads {
                 entry.copyValue(0, new UnsafeBuffer(value), 0, value.length);
             }
         }
-        // A value that is compared needs heap memory, even if the response does not contain it.
+        // A sort by value copies each value to the heap. So count its length, even if the response omits the value.
         final int held = withValue ? entry.valueLength() : value.length;
         return new Candidate(number, value, key, KvResultLayout.RECORD_HEADER_LENGTH + key.length + held);
     }

@@ -119,10 +119,10 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     /**
-     * {@inheritDoc} Rejects a command if {@code -XX:MaxDirectMemorySize} leaves no room for it and for the commands still to be applied.
-     * Deletes need memory only for their history. So the store can still accept deletes when it rejects puts. If the history is short,
-     * deletes are always accepted. Compactions are always accepted. Logins are always accepted, too, because a user may have to log in to
-     * compact. To make room, compact the history, remove keys, or restart the node with a higher limit.
+     * {@inheritDoc} Rejects a command if {@code -XX:MaxDirectMemorySize} leaves no room for it and for the commands still to be applied. A
+     * delete needs memory only to record its changes in the history. So the store can still accept deletes when it rejects puts. If the
+     * history uses little memory, deletes are always accepted. Compactions are always accepted. Logins are always accepted, too, because a
+     * user may have to log in to compact. To make room, compact the history, remove keys, or restart the node with a higher limit.
      */
     @Override
     public boolean canTake(final DirectBuffer command, final int offset, final int length, final long pendingBytes) {
@@ -157,8 +157,8 @@ public final class KvStateMachine implements TimedStateMachine {
         // Release the memory of compacted changes now. If the store is full, there may be no later command that
         // releases it.
         parts.store.release(room.isFull());
-        // A compaction keeps the changes of its own revision. The next compaction can free them only if there is a
-        // later revision. So even a full store accepts a short put that creates this revision.
+        // A compaction to revision R keeps the changes of R. Another compaction can free them only after revision R + 1
+        // exists. So even a full store accepts a short put, which creates revision R + 1.
         return room.isFor(parts.store.current(), commandBytes)
                 || (parts.store.compactedRevision() == parts.store.revision()
                         && room.isPaidForBy(parts.store.historyBytes(), commandBytes));
@@ -208,7 +208,7 @@ public final class KvStateMachine implements TimedStateMachine {
         parts.access.checkAdministrator(user, credentials, timers == null ? 0 : timers.timeMs());
     }
 
-    /** Returns the current parts. Loading a snapshot replaces them. */
+    /** Returns the store and the classes that work on it. Loading a snapshot replaces all of them. */
     KvParts parts() {
         return parts;
     }
@@ -230,7 +230,7 @@ public final class KvStateMachine implements TimedStateMachine {
 
     /**
      * Sets the listener for new revisions. The listener gets the newest revision, and one call can cover several changes. The listener must
-     * be fast, because it runs on the apply thread. A local query that starts afterwards sees this revision.
+     * be fast, because it runs on the apply thread. A local query that starts after the listener was called sees the reported revision.
      */
     public void listen(final LongConsumer listener) {
         revisionListener = listener;
@@ -272,7 +272,7 @@ public final class KvStateMachine implements TimedStateMachine {
 
     /**
      * {@inheritDoc} This hash covers the revisions, the number of keys and their versions. It does not cover the bytes of keys and values.
-     * A change of this hash needs a higher {@link KvRequestLayout#COMMAND_VERSION}.
+     * Any change to how this hash is computed needs a higher {@link KvRequestLayout#COMMAND_VERSION}.
      */
     @Override
     public long quickHash() {

@@ -23,8 +23,8 @@ public enum KvStatus {
     /** There is a lease with this id already; nothing was changed. */
     LEASE_EXISTS(9),
     /**
-     * Even without records, the results of the transaction are larger than a response. Also used for too many renewals in one command, and
-     * for too many alarms. Nothing was changed.
+     * The results of the transaction would not fit into a response, even if all records were omitted. Also used for too many renewals in
+     * one command, and for too many alarms. Nothing was changed.
      */
     TOO_MANY_OPERATIONS(10),
     /** The request needs a user; nothing was changed. */

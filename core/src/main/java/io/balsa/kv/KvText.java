@@ -14,7 +14,7 @@ public final class KvText {
 
     private KvText() {}
 
-    /** Describes a request to the store. Other bytes are shown like a value. */
+    /** Describes a request to the store. Bytes that are not a valid request are shown as quoted text or hexadecimal digits. */
     public static String request(final DirectBuffer source, final int offset, final int length) {
         final KvRequest request = new KvRequest();
         if (request.wrap(source, offset, length) != KvStatus.OK) {
@@ -40,7 +40,7 @@ public final class KvText {
             case KvRequestLayout.COMPARE_VERSION -> "CAS " + key + " version=" + request.argument() + " " + value;
             case KvRequestLayout.COMPARE_VALUE ->
                 "CAS " + key + " " + bytes(buffer, request.expectedOffset(), request.expectedLength()) + " " + value;
-            // Tokens and passwords are secret.
+            // Omit the contents of these requests, because tokens and passwords are secret.
             case KvRequestLayout.AS_USER -> "AS USER";
             case KvRequestLayout.LOGIN -> "LOGIN " + name(loginName(request));
             case KvRequestLayout.CHANGE_RIGHTS -> "CHANGE RIGHTS";

@@ -34,7 +34,7 @@ final class KvTokens {
         key.putByte(0, FIRST_BYTE);
     }
 
-    /** A token in the tree: its expiry time and its user. */
+    /** A stored token, with its expiry time and its user. */
     private record Entry(byte[] token, long expiryMs, String user) {}
 
     /** Adds a token, and removes expired ones. */

@@ -9,8 +9,8 @@ import org.agrona.DirectBuffer;
  * Executes transactions, see {@link KvTxn}.
  *
  * <p>First, the conditions of all nested transactions are evaluated. They see the state before the transaction. So it is known in advance
- * which operations will be executed. Then these operations are checked. If any of them is impossible, the whole transaction is rejected.
- * The state changes only after all checks have passed.
+ * which operations will be executed. Then these operations are checked. If any of them would fail, the whole transaction is rejected. The
+ * state changes only after all checks have passed.
  *
  * <p>Threading: the state machine's thread. Ownership: buffers are borrowed for the call.
  */
@@ -102,7 +102,7 @@ final class KvTransactions {
         }
     }
 
-    /** Checks the operations of one kind in the chosen branches. Returns OK, or the reason why an operation is impossible. */
+    /** Checks the operations of one kind in the chosen branches. Returns OK, or the reason why an operation would fail. */
     private KvStatus check(final DirectBuffer buffer, final int block, final int kind) {
         final boolean isThen = decisions.next();
         int at = firstOperation(buffer, block, isThen);
@@ -121,7 +121,8 @@ final class KvTransactions {
 
     private KvStatus check(final KvItem operation) {
         if (operation.kind() == KvItemLayout.READ) {
-            // Without history, the state before the transaction is lost as soon as the transaction changes something.
+            // If the store keeps no history, reject a read at a given revision. The state before the transaction is
+            // lost as soon as the transaction changes something.
             return operation.number() > 0 && !store.limits().keepSomething()
                     ? KvStatus.COMPACTED
                     : reads.check(operation);

@@ -16,8 +16,8 @@ public final class KvWatch implements AutoCloseable {
     /** First revision that the watcher has not received yet. */
     private volatile long nextRevision;
     /**
-     * The group of watches with the same range. The field is set only while this watch is up to date and shares the query for new changes.
-     * Owned by the hub.
+     * The group of watches with the same range. The field is set only while this watch is up to date and gets new changes from the hub's
+     * shared query. Owned by the hub.
      */
     volatile @Nullable KvWatchGroup group;
 
@@ -48,8 +48,8 @@ public final class KvWatch implements AutoCloseable {
      * range.
      */
     public long revision() {
-        // Read the hub's revision before the group: a watch that falls behind leaves its group before the hub's
-        // revision advances.
+        // Read the hub's revision first, and the field `group` second. A watch that falls behind leaves its group
+        // before the hub's revision advances.
         final long common = hub.revision();
         return group == null ? nextRevision - 1 : Math.max(nextRevision - 1, common);
     }

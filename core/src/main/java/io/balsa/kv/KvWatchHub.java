@@ -38,12 +38,14 @@ public final class KvWatchHub implements AutoCloseable {
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final KvWatchIndex current = new KvWatchIndex();
     private final Set<KvWatch> behind = new LinkedHashSet<>();
-    /** Whether watchers that are up to date get their changes from a common query. */
+    /** Whether watchers that are up to date get their changes from one shared query. */
     private boolean isShared = true;
-    /** Next revision for the watchers that are up to date. */
+    /** The next revision to deliver to the watchers that are up to date. */
     private volatile long nextRevision;
 
-    /** Whether there are watches. The field is set before the hub reads changes, so each later change causes a wake-up. */
+    /**
+     * Whether there are watches. The field is set before the hub reads changes, so each later change in the store wakes the hub's thread.
+     */
     private volatile boolean hasWatches;
 
     private volatile boolean isClosed;
@@ -75,8 +77,8 @@ public final class KvWatchHub implements AutoCloseable {
     }
 
     /**
-     * Starts a watch like {@link #watch}. The caller must know that the first revision is not compacted yet. A compaction directly after
-     * this call does not end the watch, see {@link KvStateMachine#allowWatchLag}.
+     * Starts a watch like {@link #watch}. The caller must be sure that {@code fromRevision} is not compacted yet. A compaction directly
+     * after this call does not end the watch, see {@link KvStateMachine#allowWatchLag}.
      */
     public KvWatch watchUncompacted(
             final KvRange range, final long fromRevision, final boolean withPrevious, final KvWatcher watcher) {
@@ -100,7 +102,7 @@ public final class KvWatchHub implements AutoCloseable {
         }
     }
 
-    /** Looks for new changes now. Never blocks. */
+    /** Makes the hub look for new changes now. Never blocks. */
     public void wake() {
         if (hasWatches) {
             LockSupport.unpark(thread);
@@ -149,8 +151,8 @@ public final class KvWatchHub implements AutoCloseable {
                     LockSupport.parkNanos(pauseNs);
                 }
             } catch (final RuntimeException | OutOfMemoryError e) {
-                // The changes of a large revision may need more heap than there is now. The thread must not end,
-                // because all watches would stop without an error.
+                // The changes of a large revision may need more heap than is free now. The thread must not end, because
+                // all watches would stop without an error.
                 LOG.log(System.Logger.Level.DEBUG, "changes cannot be read now; trying again", e);
                 LockSupport.parkNanos(RETRY_NS);
             }

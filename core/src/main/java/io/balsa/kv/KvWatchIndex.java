@@ -64,8 +64,8 @@ final class KvWatchIndex {
             final byte[] end = KvCoverage.end(group.range);
             from = from == null || Arrays.compareUnsigned(group.range.from(), from) < 0 ? group.range.from() : from;
             to = Arrays.compareUnsigned(end, to) > 0 ? end : to;
-            // The store rejects an end that is longer than any key. The end of a one-key range is one byte longer than
-            // the key, so it can be too long.
+            // The store rejects a range end that exceeds the maximum key length. The end of a one-key range is one byte
+            // longer than the key, so it can be too long. Then use no upper bound.
             isBounded &= end.length > 0 && end.length <= KvRequestLayout.MAX_KEY_LENGTH;
         }
         return new KvRange(Objects.requireNonNull(from), isBounded ? to : new byte[0], false);
@@ -119,7 +119,10 @@ final class KvWatchIndex {
         join(KvCoverage.end(group.range));
     }
 
-    /** Removes a bound that no group needs any more. Otherwise, watches of more and more keys would fill the memory. */
+    /**
+     * Merges the segment that starts at this key with the previous segment, if both have the same groups. Otherwise, the segments of closed
+     * watches would fill the memory.
+     */
     private void join(final byte[] key) {
         final Map.Entry<byte[], List<KvWatchGroup>> before = segments.lowerEntry(key);
         // Each segment lists its groups in the order in which they were added. So two segments with the same groups
@@ -144,11 +147,11 @@ final class KvWatchIndex {
         if (end.length == 0) {
             return segments.tailMap(from, true);
         }
-        // The end is before the start if the range is empty.
+        // An empty range may have its end before its start, which subMap would reject.
         return segments.subMap(from, true, Arrays.compareUnsigned(from, end) < 0 ? end : from, false);
     }
 
-    /** Returns a value that is equal for equal ranges. */
+    /** Returns a map key for a range. Equal ranges have equal map keys. */
     static List<Object> name(final KvRange range) {
         return List.of(ByteBuffer.wrap(range.from()), ByteBuffer.wrap(range.to()), range.isOneKey());
     }

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  */
 final class StoreRoom {
     private static final System.Logger LOG = System.getLogger("io.balsa.kv");
-    /** Maximum ratio between the memory of entries and the length of their commands. A page is half empty after a split. */
+    /** Maximum bytes of memory that the store needs per byte of a command. The factor is 2 because a page is half empty after a split. */
     private static final int MOST_GROWTH = 2;
 
     private static final int RESERVED_SHARE = 16;
@@ -49,8 +49,8 @@ final class StoreRoom {
                             + " usedBytes="
                             + store.usedBytes() + ", limitBytes="
                             + StateMemory.limitBytes());
-            // Unused direct buffers count as used until they are collected. A node allocates so little that a garbage
-            // collection might never start by itself.
+            // Direct buffers that are no longer referenced count as used memory until they are garbage collected. A
+            // node allocates so little that a garbage collection might never start by itself.
             System.gc();
         } else if (isFull && room > Math.max(reservedBytes, missedBytes)) {
             isFull = false;
@@ -60,18 +60,20 @@ final class StoreRoom {
     }
 
     /**
-     * Returns whether there is room for the history of deletes with this total length. Deletes may use half of the reserve, so the store
-     * still accepts deletes when it rejects puts. The other half remains for expiring leases, because an expiry cannot be rejected.
+     * Returns whether the history has room to record delete commands with this total length. Deletes may use half of the reserved memory,
+     * so the store still accepts deletes when it rejects puts. The other half remains for expiring leases, because an expiry cannot be
+     * rejected.
      *
-     * <p>A short history may always grow. So after a compaction, deletes are accepted even if the store is above its memory limit.
+     * <p>The history may always grow while it uses at most a quarter of the reserved memory. So after a compaction, deletes are accepted
+     * even if the store is above its memory limit.
      */
     boolean isForHistoryOfDeletes(final BPlusTree store, final long historyBytes, final long commandBytes) {
         return historyBytes <= reservedBytes / 4 || MOST_GROWTH * commandBytes <= room(store, reservedBytes / 2);
     }
 
     /**
-     * Returns whether a history is long, and commands with this total length need only a small part of the reserve. Discarding the history
-     * then frees more memory than the commands use.
+     * Returns whether the history exceeds a quarter of the reserved memory, while the commands need at most an eighth. Discarding the
+     * history then frees more memory than the commands use.
      */
     boolean isPaidForBy(final long historyBytes, final long commandBytes) {
         return historyBytes > reservedBytes / 4 && MOST_GROWTH * commandBytes <= reservedBytes / 8;
