@@ -26,7 +26,7 @@ public final class ClusterEvents {
     /**
      * Creates an empty list of events. The first query finds no events, because there are no earlier counters to compare with.
      *
-     * @param startNs start of the measured part, on the monotonic clock
+     * @param startNs start of the load's measured part, on the monotonic clock
      * @param oneProcess whether all nodes share one process; its garbage collections are then counted once
      */
     public ClusterEvents(final long startNs, final boolean oneProcess) {

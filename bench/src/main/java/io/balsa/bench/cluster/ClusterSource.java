@@ -14,7 +14,7 @@ public record ClusterSource(ClusterForm form, List<String> addresses) {
     /**
      * Returns a cluster that the run starts itself.
      *
-     * @param word name of PROCESSES or IN_PROCESS in settings
+     * @param word the value that selects PROCESSES or IN_PROCESS in the settings
      */
     public static ClusterSource started(final String word) {
         return new ClusterSource(

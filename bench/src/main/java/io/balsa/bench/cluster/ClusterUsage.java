@@ -11,7 +11,7 @@ import java.util.TreeMap;
  *
  * @param leaderId the leader at the time of the reading
  * @param cpuNs CPU time of all node processes
- * @param allocatedBytes heap allocated by the agent threads of each node, by its id
+ * @param allocatedBytes heap bytes allocated by the agent threads of each node, by node id
  * @param syncs syncs of the log on all nodes
  * @param collections garbage collections on all nodes
  */

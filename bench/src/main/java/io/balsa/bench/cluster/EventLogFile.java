@@ -24,7 +24,7 @@ final class EventLogFile implements AutoCloseable {
      * @throws IOException if the file cannot be written
      */
     EventLogFile(final Path file) throws IOException {
-        // A percent sign starts a placeholder in this file name.
+        // FileHandler treats "%" in a file name as the start of a placeholder, so escape it.
         handler = new FileHandler(file.toString().replace("%", "%%"));
         handler.setEncoding(StandardCharsets.UTF_8.name());
         handler.setFormatter(new SimpleFormatter());

@@ -45,7 +45,7 @@ public final class NodeFolder implements AutoCloseable {
      */
     public static NodeFolder create(final Path place) throws IOException {
         removeLeftovers(place);
-        // Take the lock before creating the folder. Otherwise another run could delete the folder.
+        // Take the lock before creating the folder. Another run deletes every folder whose lock is free.
         while (true) {
             final Path file =
                     Files.createTempFile(place, PREFIX, LOCK).toAbsolutePath().normalize();

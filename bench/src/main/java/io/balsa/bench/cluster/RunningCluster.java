@@ -43,7 +43,10 @@ public final class RunningCluster implements BenchCluster {
         return ClientConfig.builder().members(String.join(",", addresses)).clusterId(clusterId);
     }
 
-    /** Checks the addresses by building the client settings. So an invalid address is found before the run measures the machine. */
+    /**
+     * Checks the addresses by building the client settings. An invalid address is then reported early, before the run spends time on
+     * measuring the machine.
+     */
     private void checkAddresses() {
         clientConfig().build();
     }
