@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Builds the suite of a commit in a separate work tree. Each commit is built only once.
+ * Builds the benchmark suite of a commit in a separate Git work tree. Each commit is built only once.
  *
  * <pre>
  *   target/arms/COMMIT.jar     the suite, kept
@@ -63,8 +63,8 @@ public final class ArmBuilder {
     }
 
     /**
-     * Returns the revision at which a search starts. If {@code from} is an ancestor of {@code to}, the search starts at {@code from}.
-     * Otherwise it starts at their latest common ancestor.
+     * Returns the revision at which the search for a slowdown starts. If {@code from} is an ancestor of {@code to}, the search starts at
+     * {@code from}. Otherwise it starts at their latest common ancestor.
      *
      * @throws IOException if a revision does not exist
      */
@@ -78,8 +78,8 @@ public final class ArmBuilder {
 
     /**
      * Returns the commits after {@code from}, up to and including {@code to}, oldest first. At a merge, the list follows the first parent.
-     * The list omits commits that do not descend from {@code from}. Those commits could be slower only because they lack an improvement of
-     * {@code from}.
+     * The list omits commits that do not descend from {@code from}. Such a commit could look slower merely because it lacks an optimization
+     * that {@code from} has.
      *
      * @throws IOException if the list would be empty
      */

@@ -11,11 +11,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Stores the builds of baselines. The speed of a machine changes from day to day, so saved results show only large changes. A saved build
- * avoids this problem, because it can run in turns with the current build.
+ * Stores the builds of baselines. The speed of a machine changes from day to day, so a comparison with saved results detects only large
+ * changes. A saved build avoids this problem, because it can run in turns with the current build.
  *
  * <p>Only the machine that saved the baseline has its build. Other machines build the baseline's commit again, which is possible only if
- * the baseline had no local changes.
+ * the baseline was built without uncommitted changes.
  *
  * <pre>
  *   target/arms/baseline-NAME-TIME.jar     the saved build
@@ -60,14 +60,14 @@ public final class BaselineBuilds {
             final Arm built = builder.build(name, commit);
             return Optional.of(new Arm(name, label, commit, built.jar(), built.jvmArguments(), false));
         } catch (final IOException e) {
-            // Another clone may lack the commit, or the commit may no longer build.
+            // The commit may be missing in this clone of the repository, or it may no longer build.
             return Optional.empty();
         }
     }
 
     /**
-     * Returns the jar file of a baseline's build. Its name contains the start time of the first fork, to distinguish baselines with the
-     * same name.
+     * Returns the jar file of a baseline's build. Its name contains the start time of the first fork, which distinguishes baselines with
+     * the same name.
      */
     private Path jarOf(final Baseline baseline) {
         final long madeAt = Instant.parse(baseline.forks().get(0).startedAt()).toEpochMilli();

@@ -27,7 +27,10 @@ import java.util.regex.Pattern;
 public final class BenchmarkEdits {
     private static final String BENCHMARKS = "io/balsa/bench/jmh/";
 
-    /** Finds names of classes. In a class file, they are plain text, followed by a character that cannot be part of a name. */
+    /**
+     * Matches the names of the suite's classes in a class file. There, a name is plain text, followed by a character that cannot be part of
+     * a name.
+     */
     private static final Pattern OWN_CLASS = Pattern.compile("io/balsa/bench/[\\w/$]+");
 
     private BenchmarkEdits() {}
@@ -45,7 +48,7 @@ public final class BenchmarkEdits {
     /**
      * Compares the benchmarks of two arms.
      *
-     * @param ownJar jar of this program; it follows the jar of each arm on the class path, as it does in a fork
+     * @param ownJar jar of this program; on the class path it comes after the arm's jar, as it does in a benchmark JVM
      * @return class and method of each benchmark that differs
      * @throws IOException if a jar cannot be read
      */
@@ -68,7 +71,7 @@ public final class BenchmarkEdits {
         return new URLClassLoader(new URL[] {jar.toUri().toURL(), ownJar.toUri().toURL()}, null);
     }
 
-    /** Returns the class files by name. */
+    /** Returns the class files of a benchmark and of all suite classes that it needs, by class name. */
     private static Map<String, String> codeOf(final String benchmark, final URLClassLoader classes) throws IOException {
         final Map<String, String> code = new HashMap<>();
         final Deque<String> needed = new ArrayDeque<>();
