@@ -27,7 +27,10 @@ public final class Doctor {
     private static final long LEAST_FREE_BYTES = 4L << 30;
     private static final double GIBIBYTE = 1L << 30;
     private static final double NS_PER_MS = 1e6;
-    /** Clock sources that are slow, because each read accesses a device. All other sources are read with a processor instruction. */
+    /**
+     * Clock sources that are slow, because each read of the clock accesses a device. All other clock sources are read with a processor
+     * instruction.
+     */
     private static final Set<String> SLOW_CLOCKS = Set.of("hpet", "acpi_pm", "jiffies", "refined-jiffies", "pit");
 
     private static final Path KERNEL_SYMBOLS = Path.of("/proc/kallsyms");
@@ -218,7 +221,10 @@ public final class Doctor {
         }
     }
 
-    /** Returns whether the kernel hides the addresses of its functions. Without permission, all addresses read as zero. */
+    /**
+     * Returns whether the kernel hides the addresses of its functions. If this process lacks the permission, the kernel shows every address
+     * as zero.
+     */
     static boolean hidesKernelSymbols(final Path symbols) {
         try (Stream<String> lines = Files.lines(symbols, StandardCharsets.ISO_8859_1)) {
             return lines.limit(KERNEL_SYMBOLS_READ).allMatch(line -> line.startsWith("0000000000000000 "));
