@@ -3,7 +3,7 @@ package io.balsa.bench.election;
 import java.util.List;
 
 /**
- * The reproduction of the Raft paper's figure, saved as {@code elections.json}.
+ * The reproduction of figure 16 of the Raft paper, saved as {@code elections.json}.
  *
  * @param schemaVersion version of the format, {@link #SCHEMA_VERSION}; increased when a field changes its meaning or is removed
  * @param commit full hash of the simulated code's commit

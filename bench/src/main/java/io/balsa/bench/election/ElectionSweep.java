@@ -8,12 +8,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Computes every line of the Raft paper's figure. Each line is computed with the paper's rules and with Balsa's rules, on a slow disk and
- * on a fast disk.
+ * Computes every curve (line) of figure 16 of the Raft paper. Each line is computed with the paper's rules and with Balsa's rules, on a
+ * slow disk and on a fast disk.
  *
  * <p>The paper reports a "broadcast time" of about 15 ms on gigabit Ethernet (dissertation, 9.4). That time is a network round trip plus a
- * disk write. The paper does not give the two parts separately. Here, the network takes 2 ms, and a slow disk takes the other 13 ms. A fast
- * disk takes 0.2 ms.
+ * disk write. The paper does not give the two parts separately. In this simulation, the round trip takes 2 ms, and a slow disk takes the
+ * other 13 ms. A fast disk takes 0.2 ms.
  *
  * <p>Threading: trials run on all processors. Each trial has its own seed, so the results do not depend on the number of processors.
  */
@@ -21,8 +21,8 @@ public final class ElectionSweep {
     private static final double PATIENCE_MS = 20_000;
 
     /**
-     * Timeouts without randomness cause very long elections, so their number of trials is divided by this value. The paper also ran only a
-     * tenth of these trials.
+     * Timeouts without randomness cause very long elections. For such timeouts, the number of trials is divided by this value. The paper
+     * reduced its trials by the same factor.
      */
     private static final int FEWER = 10;
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param trials number of trials; each is one crash of a leader
  * @param elected number of trials that ended with a new leader; the other trials timed out
  * @param meanMs mean time from the crash until all other nodes know the new leader; {@code null} if a trial timed out
- * @param percentilesMs the percentiles 0 to 100, in milliseconds; a percentile is null if its trial timed out
+ * @param percentilesMs the percentiles 0 to 100, in milliseconds; a percentile is null if the trial at that rank timed out
  */
 public record ElectionTimes(
         String timeouts, int trials, int elected, @Nullable Double meanMs, List<@Nullable Double> percentilesMs) {
@@ -52,7 +52,7 @@ public record ElectionTimes(
     }
 
     /**
-     * Returns the share of trials that had ended after a given time.
+     * Returns the share of trials that ended within the given time.
      *
      * @return the share, 0 to 1, with an accuracy of at least 0.01
      */

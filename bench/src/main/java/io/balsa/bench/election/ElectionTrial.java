@@ -10,8 +10,9 @@ import java.util.SplittableRandom;
 /**
  * One trial of figure 16 of the Raft paper: the leader of five nodes crashes. The trial ends when all other nodes know the next leader.
  *
- * <p>The logs of the other four nodes differ in length. Only the nodes with the two longest logs can win. A candidate needs three votes,
- * and it gets no vote from a node with a longer log. Threading: one thread. The same seed gives the same trial.
+ * <p>The logs of the other four nodes differ in length. A candidate needs three votes, and it gets no vote from a node whose log is longer
+ * than its own. So only the two nodes with the longest logs can win the election. Threading: one thread. The same seed gives the same
+ * trial.
  */
 final class ElectionTrial {
     /** Returned if no leader was elected in time. */

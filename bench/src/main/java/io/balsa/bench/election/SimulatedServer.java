@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * A consensus core with a simulated disk and network, which both have random delays. Its log contains only terms and no payloads, because a
- * vote needs nothing else.
+ * A consensus core with a simulated disk and a simulated network. Both have random delays. Its log contains only terms and no payloads,
+ * because elections depend only on terms and indexes.
  *
  * <p>Threading: one thread.
  */
@@ -53,7 +53,7 @@ final class SimulatedServer implements RaftOutput {
         });
     }
 
-    /** Lets one tick pass. A follower that received no message has nothing to send, so it is not drained. */
+    /** Lets one tick pass. A follower that received no message has nothing to send, so {@code drain} is not called for it. */
     void tick() {
         core.tick();
         if (stirred || core.role() != Role.FOLLOWER) {
@@ -73,7 +73,7 @@ final class SimulatedServer implements RaftOutput {
         return core.status().config().nodeId();
     }
 
-    /** Runs one write at a time. Requests made during a write are included in the next write. */
+    /** Requests a simulated disk write. Only one write runs at a time. The next write covers all requests made meanwhile. */
     private void write(final long sequence) {
         askedSequence = sequence;
         if (!writing) {

@@ -3,9 +3,9 @@ package io.balsa.bench.election;
 import java.util.List;
 
 /**
- * The range of the random election timeouts for one line of the figure.
+ * The range of the random election timeouts for one curve (line) in figure 16 of the Raft paper.
  *
- * @param leastMs shortest timeout; two heartbeats are sent in this time
+ * @param leastMs shortest timeout; the heartbeat interval is half of this time
  * @param mostMs longest timeout; if it equals {@code leastMs}, timeouts are not random
  */
 public record Timeouts(int leastMs, int mostMs) {
@@ -18,7 +18,7 @@ public record Timeouts(int leastMs, int mostMs) {
             new Timeouts(150, 200),
             new Timeouts(150, 300));
 
-    /** The timeouts for the lower graph, from short to long. Its last line is also the last line of the upper graph. */
+    /** The timeouts for the lower graph, from short to long. The last range in this list is also the last range of the upper graph. */
     public static final List<Timeouts> SCALE = List.of(
             new Timeouts(12, 24),
             new Timeouts(25, 50),
