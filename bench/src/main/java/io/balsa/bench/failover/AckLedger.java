@@ -27,14 +27,14 @@ final class AckLedger implements CommandPort, CommandPort.AnswerHandler {
         this.clock = clock;
     }
 
-    /** Records a time at which the leader is already dead. That leader cannot answer any command that is sent later. */
+    /** Records a time at which the leader is already dead. Any command that is sent after this time must be answered by a new leader. */
     void onCrash(final long nowNs) {
         crashNs = nowNs;
     }
 
     @Override
     public boolean offer(final long tag) {
-        // Read the clock first. Otherwise a command sent before the crash could count as sent after it.
+        // Read the clock before sending. Otherwise a command sent before the crash could count as sent after it.
         final boolean afterCrash = clock.nanoTime() >= crashNs;
         final boolean taken = port.offer(tag);
         if (taken && afterCrash && firstTagAfterCrash == NOT_YET) {
@@ -85,7 +85,10 @@ final class AckLedger implements CommandPort, CommandPort.AnswerHandler {
         return firstAckAfterCrashNs != NOT_YET;
     }
 
-    /** Returns when the first command sent after the crash was acknowledged. Valid only if {@link #hasRecovered} is true. */
+    /**
+     * Returns the time of the first acknowledgement for a command that was sent after the crash. Valid only if {@link #hasRecovered} is
+     * true.
+     */
     long firstAckAfterCrashNs() {
         return firstAckAfterCrashNs;
     }
