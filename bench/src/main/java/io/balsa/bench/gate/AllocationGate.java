@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
  * Runs benchmarks with the allocation profiler and finds those that allocate.
  *
  * <p>A JVM itself allocates occasionally, mainly while it warms up. In contrast, an allocation in the measured code appears in every
- * iteration. So a benchmark that exceeds the limit is repeated several times, with longer and longer iterations. The benchmark fails only
- * if it exceeds the limit every time.
+ * iteration. So a benchmark that exceeds the allocation limit is repeated several times, with longer and longer iterations. The benchmark
+ * fails only if it exceeds the limit every time.
  *
  * <p>Threading: one thread; the benchmarks run in separate JVMs, one after the other.
  */
@@ -112,7 +112,10 @@ public final class AllocationGate {
         return brief ? all.brief() : all;
     }
 
-    /** Returns the flame graph's path, or the reason why there is none. The benchmark fails the gate in both cases. */
+    /**
+     * Returns the path of the benchmark's allocation flame graph, or the reason why it could not be drawn. The benchmark fails the gate in
+     * both cases.
+     */
     private String where(final MicroRecord record) throws InterruptedException {
         try {
             return "flame graph of the allocations: " + draw(record);
@@ -145,8 +148,8 @@ public final class AllocationGate {
     }
 
     /**
-     * Measures some benchmarks again with longer iterations. JMH runs a benchmark method with all its parameter values, so the results are
-     * filtered afterwards.
+     * Measures some benchmarks again with longer iterations. JMH runs a benchmark method with all its parameter values. Only the results
+     * for the parameter values of the suspects are returned.
      */
     private List<MicroRecord> measureAgain(final List<MicroRecord> suspects, final int iterationMs) throws IOException {
         final String methods = suspects.stream()
