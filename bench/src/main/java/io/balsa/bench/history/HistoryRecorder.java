@@ -44,7 +44,7 @@ public final class HistoryRecorder {
 
     /**
      * Returns whether a run's figures are comparable with other runs on this machine. They are comparable only if the nodes were separate
-     * processes on this machine. In the other cases, the nodes may have run on different hardware, or shared a JVM with the load generator.
+     * processes on this machine. Otherwise, the nodes may have run on different hardware, or shared a JVM with the load generator.
      */
     public static boolean takes(final RunRecord run) {
         return run.cluster().form() == ClusterForm.PROCESSES;
@@ -68,9 +68,9 @@ public final class HistoryRecorder {
     }
 
     /**
-     * Adds forks that were saved as a baseline or compared with one.
+     * Adds the results of forks (benchmark JVMs) that were saved as a baseline or compared with a baseline.
      *
-     * @param forks forks of one arm, all from the commit of this environment
+     * @param forks forks of one build, all from the commit that the given environment names
      * @return the history file
      */
     public Path addBaseline(
@@ -87,8 +87,8 @@ public final class HistoryRecorder {
     }
 
     /**
-     * Adds both arms (builds) of a comparison, with one line for each commit. Two arms of the same build count as one measurement. An arm
-     * with uncommitted changes is left out. The line of arm B also contains its difference from arm A.
+     * Adds both arms (builds) of a comparison. The history file gets one line for each commit. Two arms of the same build count as one
+     * measurement. An arm with uncommitted changes is left out. The line of arm B also contains its difference from arm A.
      *
      * @return the history file
      */
@@ -117,8 +117,8 @@ public final class HistoryRecorder {
     }
 
     /**
-     * Returns the difference between arm B and arm A. Returns {@code null} if arm A has local changes, is a saved baseline, or has the same
-     * commit as arm B.
+     * Returns the difference between arm B and arm A. Returns {@code null} if arm A has uncommitted changes, is a saved baseline, or has
+     * the same commit as arm B.
      */
     private static @Nullable Against against(final ComparisonRecord found, final List<ForkRecord> forks) {
         final Environment other = found.armA().environment();

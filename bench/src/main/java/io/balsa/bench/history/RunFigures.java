@@ -17,8 +17,8 @@ import java.util.Objects;
 import org.HdrHistogram.Histogram;
 
 /**
- * The figures of a run for the history. Each figure of a load covers the whole measured part of the load. The spread of a figure is half of
- * the interquartile range of its values over the load's intervals.
+ * The figures of a run for the history. Each figure of a load covers the whole measured part of the load. To find the spread of a figure,
+ * the figure is also computed for each time interval of the load. The spread is half of the interquartile range of these values.
  */
 public final class RunFigures {
     private static final double NS_PER_MS = 1e6;
@@ -34,7 +34,7 @@ public final class RunFigures {
     }
 
     /**
-     * Returns the figures, except for failed loads and for results from times when the machine was busy.
+     * Returns the figures, except for those of failed loads and those measured while the machine was disturbed by other work.
      *
      * @throws IOException if raw latencies cannot be read
      */
