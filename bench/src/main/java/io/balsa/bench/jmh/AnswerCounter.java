@@ -4,7 +4,7 @@ import io.balsa.client.EgressHandler;
 import io.balsa.client.ResponseStatus;
 import org.agrona.DirectBuffer;
 
-/** Counts answers, and remembers the session and whether the node is the leader. Any failure is an error. */
+/** Counts answers, and remembers the session id and whether the node is the leader. A failed request causes an exception. */
 final class AnswerCounter implements EgressHandler {
     private long count;
     private long sessionId;

@@ -15,8 +15,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Cost of the apply stage for a batch of commands: checking the sessions, storing the replies, and writing them to the ring. The log and
- * the state machine do nothing here.
+ * Cost of the apply stage for a batch of commands: checking the sessions, storing the replies, and writing them to the egress ring. The log
+ * and the state machine do nothing here.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -15,7 +15,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Cost of writing and checking the frame of an entry: a copy and a CRC32C, in direct memory. */
+/** Cost of writing and checking the frame of a log entry in direct memory. The work is a copy and a CRC32C. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

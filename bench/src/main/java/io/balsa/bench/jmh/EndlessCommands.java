@@ -10,8 +10,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An endless log that is generated while it is read. It contains one session and its commands. It can also contain time entries, which
- * advance the clock by one millisecond before each command.
+ * An endless log that is generated while it is read. It contains one entry that opens a session, and the commands of that session. It can
+ * also contain time entries, which advance the clock by one millisecond before each command.
  *
  * <p>Threading: one thread.
  */
@@ -28,7 +28,7 @@ final class EndlessCommands implements LogCursor {
     private final SessionOpenEntryEncoder open = new SessionOpenEntryEncoder();
     private final TimeEntryEncoder time = new TimeEntryEncoder();
     private final int payloadBytes;
-    /** Number of entries for each command. */
+    /** Number of log entries for each command: 2 with time entries, otherwise 1. */
     private final int step;
 
     private long index;
@@ -46,7 +46,7 @@ final class EndlessCommands implements LogCursor {
         buffer = new UnsafeBuffer(new byte[payloadBytes + HEAD_BYTES]);
     }
 
-    /** Returns a log with two entries for each command. The first entry sets the clock. */
+    /** Returns a log with two entries for each command. The first entry sets the clock, and the second entry contains the command. */
     static EndlessCommands withClock(final int payloadBytes) {
         return new EndlessCommands(payloadBytes, 2);
     }

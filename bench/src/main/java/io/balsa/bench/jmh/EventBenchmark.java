@@ -29,8 +29,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Sends a command for which the state machine sends an event to each of 1,000 clients. The score is the time for one event. That time lasts
- * until the client has handled the event and has asked for the next one. All clients share one thread.
+ * Sends a command for which the state machine sends an event to each of 1,000 clients. The score is the time for one event. That time ends
+ * when the client has handled the event and has asked for the next event. All clients share one thread.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -75,7 +75,7 @@ public class EventBenchmark {
     public long publish() {
         publishedCount++;
         final PipelinedClient sender = receivers.get(0).client;
-        // After a pause, the client may have to connect again.
+        // If this process was paused, the client may have to reconnect before it accepts the command.
         while (sender.offerCommand(event, 0, EVENT_BYTES) < 0) {
             sender.poll(LONGEST_WAIT_NS);
         }

@@ -11,10 +11,10 @@ public final class HarnessAllocation {
     public static final double LIMIT_BYTES = 0.01;
 
     /**
-     * Highest number of bytes that JMH and its profiler allocate per iteration. About 6 KB were observed. The limit per operation is this
-     * value divided by the number of operations in an iteration. So slow operations have a higher limit. An object has at least 16 bytes.
-     * So one object per operation is detected if an iteration has more than a thousand operations. Only benchmarks with the largest batches
-     * have fewer operations.
+     * Highest number of bytes that JMH and its profiler allocate per iteration. About 6 KB were observed. The allowed allocation per
+     * operation is this value divided by the number of operations in an iteration. So slow operations are allowed more bytes. An object has
+     * at least 16 bytes. So an allocation of one object per operation is detected if an iteration has more than a thousand operations. Only
+     * benchmarks with the largest batches have fewer operations.
      */
     private static final double HARNESS_BYTES = 16 << 10;
 
@@ -28,7 +28,7 @@ public final class HarnessAllocation {
      * @param iterationMs shortest length of its iterations
      */
     public static boolean isExceededBy(final MicroRecord record, final double iterationMs) {
-        // NaN counts as allocating, because it is not below the limit.
+        // The comparison is negated so that a result of NaN counts as allocating.
         return !(record.allocatedBytesPerOp() < limitBytes(record, iterationMs));
     }
 

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * A consensus group on one thread. It has real consensus cores, but memory instead of disks, and method calls instead of sockets. A write
- * is durable immediately. A message reaches its receiver during the sender's call of {@code drain}.
+ * is durable immediately. A message reaches its receiver while the sender's {@code drain} method runs.
  *
  * <p>Threading: one thread. Nothing is allocated after the first election.
  */
@@ -22,7 +22,7 @@ final class InProcessGroup {
     private final InProcessReplica leaderReplica;
 
     /**
-     * Starts the members and elects the first one.
+     * Starts the members and elects the first member as leader.
      *
      * @param payloadBytes size of each entry; 0 to store no bytes
      * @param checked whether entries have a checksum that all other members check
@@ -112,8 +112,8 @@ final class InProcessGroup {
     long elect() {
         leader.stepDown();
         for (final Raft core : cores) {
-            // The followers must first forget the leader, as after a timeout. Otherwise they would reject the vote
-            // request, because they have just heard from a leader.
+            // The followers must first forget the leader, as they do after an election timeout. Otherwise they would
+            // reject the vote request, because they have just heard from a leader.
             core.forgetLeader();
         }
         leader.campaign();

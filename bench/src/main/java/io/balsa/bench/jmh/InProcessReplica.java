@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The environment of one core in an {@link InProcessGroup}: a log in memory, and direct calls to the other cores.
  *
- * <p>The log is a ring of frames with a fixed length. New entries overwrite the oldest ones, which all members have committed long before.
+ * <p>The log is a ring of frames with a fixed length. New entries overwrite the oldest ones, which all members committed long ago.
  */
 final class InProcessReplica implements RaftOutput {
     private static final int MAX_RING_ENTRIES = 1 << 12;
@@ -36,7 +36,7 @@ final class InProcessReplica implements RaftOutput {
     /**
      * Creates the environment of the core with this id. Both arrays are indexed by id - 1, and the caller fills them.
      *
-     * @param checked whether the leader adds a checksum to each entry and the others check it; otherwise all members only copy
+     * @param checked whether the leader adds a checksum to each entry and the others check it; if false, all members only copy the bytes
      */
     InProcessReplica(
             final int nodeId,
@@ -230,7 +230,7 @@ final class InProcessReplica implements RaftOutput {
 
     @Override
     public long onCommit(final long commitIndex) {
-        // Entries are not applied here. The group reads the commit indexes of the cores.
+        // This replica applies no entries. InProcessGroup reads the commit index directly from each core.
         return commitIndex;
     }
 
@@ -251,6 +251,6 @@ final class InProcessReplica implements RaftOutput {
 
     @Override
     public void onRoleChange(final Role role, final long term, final int leaderId) {
-        // There is no clock here. The first member campaigns and stays leader.
+        // This replica has no clock. The first member campaigns and stays leader.
     }
 }

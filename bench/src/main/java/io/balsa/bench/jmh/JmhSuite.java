@@ -62,7 +62,10 @@ public final class JmhSuite {
         return new JmhSuite(settings, true);
     }
 
-    /** Benchmarks for one run of JMH. {@code parameters} apply to all of them. Parameters that are not listed take all their values. */
+    /**
+     * Benchmarks for one run of JMH. {@code parameters} apply to all of them. A parameter that is not listed there runs with all values
+     * that the benchmark declares.
+     */
     private record Selection(String include, Map<String, List<String>> parameters) {}
 
     private List<Selection> selections() {
@@ -149,7 +152,7 @@ public final class JmhSuite {
     /**
      * Runs the benchmarks. If one fails, the others still run.
      *
-     * @param json file for JMH's own results; for a brief suite, the file has only the results of the last benchmark
+     * @param json file for JMH's own results; for a suite from {@code brief()}, the file has only the results of the last benchmark
      * @param log file for JMH's output
      * @throws IOException if JMH cannot run
      */
@@ -202,7 +205,7 @@ public final class JmhSuite {
                 score.getScore(),
                 Double.isNaN(error) ? null : error,
                 score.getScoreUnit(),
-                // Use the median, because the last iteration includes allocations of JMH at the end of a benchmark.
+                // Use the median of the iterations, because the last iteration includes JMH's own cleanup allocations.
                 allocated[(allocated.length - 1) / 2],
                 told(result, PressureProfiler.CPU),
                 told(result, PressureProfiler.CPU_PRESSURE),
@@ -210,7 +213,7 @@ public final class JmhSuite {
                 told(result, PressureProfiler.STEAL));
     }
 
-    /** Returns the bytes per operation of each iteration, sorted. */
+    /** Returns the allocated bytes per operation for each iteration, sorted. */
     private static double[] allocatedIn(final BenchmarkResult result) {
         final List<Double> values = new ArrayList<>();
         for (final IterationResult iteration : result.getIterationResults()) {

@@ -21,7 +21,7 @@ import org.openjdk.jmh.annotations.TearDown;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class KvHistoryBenchmark {
-    /** Number of keys that are replaced in turn. */
+    /** Number of keys whose values are replaced in turn. */
     @Param({"1000", "100000"})
     private int entries;
 

@@ -24,13 +24,13 @@ import org.openjdk.jmh.annotations.TearDown;
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class KvPutBenchmark {
     /**
-     * Number of keys that are replaced in turn. 100,000 keys need thousands of pages, and the benchmark soon writes to all of them. 1,000
-     * keys fit into the processor's cache.
+     * Number of keys whose values are replaced in turn. 100,000 keys need thousands of pages, and the benchmark soon writes to all of them.
+     * 1,000 keys fit into the processor's cache.
      */
     @Param({"1000", "100000"})
     private int entries;
 
-    /** Whether a snapshot is open. A new one starts with each iteration. */
+    /** Whether a snapshot is open. If so, each iteration starts a new snapshot. */
     @Param({"none", "open"})
     private String snapshot;
 

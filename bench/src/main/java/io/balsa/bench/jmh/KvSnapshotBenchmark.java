@@ -74,7 +74,7 @@ public class KvSnapshotBenchmark {
         folder.close();
     }
 
-    /** Only reads the tree. */
+    /** Reads the snapshot's tree without writing it anywhere. */
     @Benchmark
     public void walk() throws IOException {
         write(NOWHERE);

@@ -25,8 +25,8 @@ import org.openjdk.jmh.annotations.TearDown;
  * records the position. For comparison, a second benchmark does only the copy and the CRC32C.
  *
  * <p>Nothing is written or synced, because that would measure the disk. When the append buffer is full, its entries are truncated, so that
- * the log does not grow during the measurement. Entries of every size use the whole buffer, so that small ones do not stay in the
- * processor's cache. Both benchmarks process the same number of bytes.
+ * the log does not grow during the measurement. The benchmark cycles through the whole buffer for every entry size. Otherwise, small
+ * entries would stay in the processor's cache. Both benchmarks process the same number of bytes.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

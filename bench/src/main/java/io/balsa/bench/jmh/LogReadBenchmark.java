@@ -17,8 +17,8 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /**
  * Reads a segment of 64 MiB through a cursor, which checks every entry. For comparison, other benchmarks read the same memory without
- * parsing it. The unit is MiB per second, and all data is in the page cache. The scores of forks differ, because the kernel places the file
- * differently each time. {@code scripts/bench log} makes the same comparison on one file.
+ * parsing it. The unit is MiB per second, and all data is in the page cache. The scores of forks differ, because the kernel puts the file
+ * into different physical memory each time. {@code scripts/bench log} makes the same comparison on one file.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)

@@ -36,7 +36,7 @@ public class LogRecoveryBenchmark {
     private final CRC32C crc = new CRC32C();
     /**
      * The buffer starts at a page boundary, as in the log. Some processors copy pages four times slower if the target address is slightly
-     * after a boundary.
+     * after a page boundary.
      */
     private final ByteBuffer image = BufferUtil.allocateDirectAligned(LogConfig.DEFAULT_SEGMENT_BYTES, PAGE_LENGTH);
 

@@ -4,17 +4,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The display order of benchmarks. It is the order of the table in {@link io.balsa.bench.jmh}, which starts with the stages of a command.
+ * The display order of benchmarks. It is the order of the table in {@link io.balsa.bench.jmh}, which starts with the stages that a command
+ * passes through.
  */
 public final class PathOrder {
-    /** Benchmarks of commands and queries in steady state, by name. They must not allocate. */
+    /** Matches the names of the benchmarks that measure commands and queries in steady state. These benchmarks must not allocate. */
     public static final String STEADY = "\\.(CodecBenchmark|LogAppendBenchmark|LogReadBenchmark|ProposeCommitBenchmark"
             + "|ReplicatedEntryBenchmark|IdleGroupBenchmark|QuorumBenchmark|RingBenchmark|PeerMessageBenchmark"
             + "|SessionTableBenchmark|ApplyBenchmark|ReadIndexBenchmark|TransportBenchmark)\\.";
 
     private static final Pattern STEADY_NAME = Pattern.compile(STEADY);
 
-    /** The classes in display order. The list also contains methods that are shown apart from their class. */
+    /** The classes in display order. The list also contains single methods that are not shown together with the rest of their class. */
     private static final List<String> PLACES = List.of(
             "RingBenchmark",
             "ProposeCommitBenchmark",
@@ -59,8 +60,8 @@ public final class PathOrder {
     }
 
     /**
-     * Returns the position of a benchmark. Benchmarks of one class have the same position. Unknown ones, such as those of an older version,
-     * come last.
+     * Returns the position of a benchmark in the display order. Benchmarks of one class have the same position. Unknown benchmarks, such as
+     * those of an older version, come last.
      *
      * @param benchmark class and method
      */

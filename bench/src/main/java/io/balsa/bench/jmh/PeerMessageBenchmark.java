@@ -70,7 +70,7 @@ public class PeerMessageBenchmark {
         received.close();
     }
 
-    /** Sends a message. A message without entries only requests an answer. */
+    /** Sends an AppendEntries message. With a batch of 0 entries, the message only asks the follower for an answer. */
     @Benchmark
     public long appendRequest() {
         final long taken = publisher.sendAppendRequest(FOLLOWER, 1, 0, 0, 1, batch, 0, 0);

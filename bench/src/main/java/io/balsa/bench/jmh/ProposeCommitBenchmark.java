@@ -16,9 +16,9 @@ import org.openjdk.jmh.annotations.State;
  * cores have committed the entry. The score is per entry and includes the work of all replicas. {@link WholeClusterBenchmark} uses complete
  * nodes.
  *
- * <p>With 0 payload bytes, only the consensus cores run. They handle only indexes and terms. Otherwise each replica also stores the bytes.
- * The leader writes a frame with a checksum for each entry, and the followers check and copy the frame. In a real node, the log and the
- * network do the same.
+ * <p>With 0 payload bytes, only the consensus cores run. They handle only indexes and terms. With a payload, each replica also stores the
+ * bytes. The leader writes a frame with a checksum for each entry, and the followers check and copy the frame. In a real node, the log and
+ * the network do the same.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

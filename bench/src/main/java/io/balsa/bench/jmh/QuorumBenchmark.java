@@ -14,7 +14,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Computes the commit index of a simple and a joint membership. The voters' positions (their last stored indexes) differ in each call. */
+/**
+ * Computes the commit index, with a simple membership and with a joint membership. The voters' positions (their last stored indexes) differ
+ * in each call.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -49,7 +52,7 @@ public class QuorumBenchmark {
         return JointQuorum.committedIndex(plain, nextPositions(), scratch);
     }
 
-    /** The same, while one voter is being replaced by another. */
+    /** Finds the commit index in a joint membership, in which one voter is being replaced by another. */
     @Benchmark
     public long jointCommittedIndex() {
         return JointQuorum.committedIndex(joint, nextPositions(), scratch);

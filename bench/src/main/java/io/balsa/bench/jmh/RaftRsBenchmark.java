@@ -18,13 +18,13 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Counterparts of raft-rs's own benchmarks: creating nodes, starting campaigns, and creating the progress of a follower. {@link
- * io.balsa.bench.jmh} has a table of all names.
+ * Counterparts of raft-rs's own benchmarks: creating nodes, starting campaigns, and creating the progress of a follower.
+ * {@link io.balsa.bench.jmh} has a table that maps the names in raft-rs to the names here.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-// These benchmarks allocate. With a growing heap, they would measure how fast the kernel provides pages.
+// These benchmarks allocate. If the heap could grow, they would measure how fast the kernel provides pages.
 @Fork(jvmArgsAppend = {"-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch", "-XX:+UseSerialGC"})
 public class RaftRsBenchmark {
     private static final RaftConfig CONFIG = RaftConfig.builder(1).build();

@@ -12,8 +12,8 @@ import org.openjdk.jmh.annotations.State;
 /**
  * Counterpart of raft-rs's {@code RawNode::ready}. That benchmark collects the pending work after the only member of a group has appended
  * and committed 100 entries. In Balsa, {@link io.balsa.consensus.Raft#drain} collects the work. The score also includes the earlier steps:
- * proposing the entries, the first drain, and the acknowledgement of the write. Balsa has no queue of messages, so raft-rs's messages have
- * no counterpart.
+ * proposing the entries, the first drain, and the acknowledgement of the write. Balsa has no queue of messages, so this benchmark leaves
+ * out the messages that raft-rs collects.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.TearDown;
 /**
  * Sends requests to the leader of a cluster of complete nodes, which all run on one thread. The requests are queries in each
  * {@link ReadMode}, and durable writes for comparison. As in {@link WholeClusterBenchmark}, the score includes everything except the
- * sockets. So the score shows the work of all nodes, and not the time that messages take in a network.
+ * sockets. So the score shows the work of all nodes, but not the time that messages take in a network.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

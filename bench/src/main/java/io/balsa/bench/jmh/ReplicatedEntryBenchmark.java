@@ -12,8 +12,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Cost of one entry, from its proposal until all members have committed it. The setups match benchmarks of other consensus libraries: one
- * thread does the work of all members, and copies the payload into each log.
+ * Cost of one entry, from its proposal until all members have committed it. The setups match the benchmarks of other consensus libraries:
+ * one thread does the work of all members, and copies the payload into each log.
  *
  * <p>There are no checksums, because those libraries have none in their core. {@link ProposeCommitBenchmark} includes checksums.
  */
@@ -24,7 +24,7 @@ public class ReplicatedEntryBenchmark {
     /** Entries in one invocation. The score is for one entry. */
     private static final int ENTRIES = 256;
 
-    /** Number of members, bytes of payload, and number of entries proposed before the group runs. */
+    /** Number of members, bytes of payload, and entries per batch, separated by {@code x}. */
     @Param({"3x16Bx1", "3x256Bx1", "3x256Bx16", "3x256Bx256", "3x4096Bx256", "5x256Bx16"})
     public String shape;
 

@@ -31,7 +31,7 @@ public class RingBenchmark {
     @Param({"16", "256", "4096", "65536"})
     public int payloadBytes;
 
-    /** Records that are written before they are read. */
+    /** Number of records that the thread writes before it reads them. */
     @Param({"1", "16", "256"})
     public int batch;
 
@@ -59,7 +59,7 @@ public class RingBenchmark {
         for (int i = 0; i < batch; i++) {
             require(ingress.offerCommand(1, record, 0, recordLength));
         }
-        // A poll ends where the ring wraps around, so poll again.
+        // One poll stops at the end of the ring's buffer, so a batch that wraps around needs a second poll.
         for (int taken = 0; taken < batch; ) {
             taken += ingress.poll(taker, batch - taken);
         }

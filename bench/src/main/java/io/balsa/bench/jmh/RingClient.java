@@ -59,12 +59,12 @@ final class RingClient implements ClientPort {
         }
     }
 
-    /** Sends the next command, unless the ring is full. The command also acknowledges all answers received so far. */
+    /** Sends the next command, unless the ring is full. The command also tells the node which answers the client has received so far. */
     boolean offerCommand() {
         command.wrapAndApplyHeader(entry, 0, header)
                 .sessionId(answers.sessionId())
                 .sequence(sequence + 1)
-                // Subtract 1, because the first answer was for opening the session.
+                // Subtract 1, because the count includes the answer to the request that opened the session.
                 .ackedSequence(answers.count() - 1);
         if (!ingress.offerCommand(CONNECTION, entry, 0, command.limit() + payloadBytes)) {
             return false;
@@ -99,6 +99,6 @@ final class RingClient implements ClientPort {
 
     @Override
     public void close() {
-        // The node owns the rings.
+        // Nothing to close: the node owns the rings.
     }
 }

@@ -43,13 +43,13 @@ public class SessionTableBenchmark {
         for (int sessionId = 1; sessionId <= sessionCount; sessionId++) {
             sessions.open(sessionId, WINDOW, sessionCount, 0);
         }
-        // Store the maximum number of replies first, so that their memory is allocated.
+        // Run commands until each session holds its highest number of replies. Then the benchmark allocates nothing.
         for (int i = 0; i < 2 * KEPT * sessionCount; i++) {
             command();
         }
     }
 
-    /** A new command of a client that has acknowledged all replies except the last 4. */
+    /** Admits and completes a new command. Its client has acknowledged all replies except the last 4. */
     @Benchmark
     public Admission command() {
         final long sessionId = 1 + commands % sessionCount;

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. After the first election, only snapshots allocate. The nodes need snapshots to limit the size of the log.
  */
 final class SteppedCluster implements AutoCloseable {
-    /** Simulated time for one duty cycle of each node. A tick has 500 of these steps. */
+    /** Simulated time for one duty cycle of each node. A consensus tick of 10 ms has 500 duty cycles. */
     private static final long NS_PER_CYCLE = 20_000;
-    /** A minute of simulated time. */
+    /** Number of duty cycles in one minute of simulated time. */
     private static final int MAX_CYCLES = 3_000_000;
     /**
      * Size of a log segment. It is small, so that the same memory is used again. New memory pages would add noise, because their cost

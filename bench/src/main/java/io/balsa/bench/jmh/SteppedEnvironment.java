@@ -32,7 +32,7 @@ final class SteppedEnvironment implements Environment, Arrivals {
     private final int payloadBytes;
     private @Nullable RingClient port;
 
-    /** The network of all nodes. It is created when the first node knows the maximum length of a message. */
+    /** Provides the network that all nodes share. The network is created as soon as the first node knows the maximum message length. */
     @FunctionalInterface
     interface NetworkSource {
         InProcessNetwork of(int maxMessageLength);
@@ -93,18 +93,18 @@ final class SteppedEnvironment implements Environment, Arrivals {
 
     @Override
     public int poll() {
-        // The duty cycle polls the transport and the client itself.
+        // Nothing to poll here: the node's duty cycle polls the transport and the client directly.
         return 0;
     }
 
     @Override
     public void prepareToWait() {
-        // A stepped node never waits.
+        // Nothing to do: a node of a SteppedCluster never blocks.
     }
 
     @Override
     public void cancelWait() {
-        // A stepped node never waits.
+        // Nothing to do: a node of a SteppedCluster never blocks.
     }
 
     @Override
@@ -114,11 +114,11 @@ final class SteppedEnvironment implements Environment, Arrivals {
 
     @Override
     public void wakeUp() {
-        // A stepped node never waits.
+        // Nothing to do: a node of a SteppedCluster never blocks.
     }
 
     @Override
     public void close() {
-        // The cluster owns the clock and the network.
+        // Nothing to close: the cluster owns the clock and the network.
     }
 }

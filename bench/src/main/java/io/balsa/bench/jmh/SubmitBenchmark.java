@@ -20,7 +20,8 @@ import org.openjdk.jmh.annotations.TearDown;
  * Sends commands to a node of this process, either through memory or through a socket, and keeps a fixed number of them outstanding. The
  * client and the node are the same in both cases. So the ratio of the scores shows the cost of the socket.
  *
- * <p>The cluster has one node, and its log is in memory if the system supports this. So neither a network nor a disk hides the difference.
+ * <p>The cluster has one node, and its log is in memory if the system supports this. So neither replication nor a disk hides the cost of
+ * the socket.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

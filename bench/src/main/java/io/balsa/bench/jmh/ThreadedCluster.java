@@ -31,7 +31,7 @@ final class ThreadedCluster implements AutoCloseable {
 
     private static final int FIRST_PORT = 17_600;
     private static final int SEGMENT_BYTES = 4 << 20;
-    /** Memory for the events of all sessions. It is as small as possible, so that the nodes soon reuse the same memory. */
+    /** Memory for the events of all sessions. The size is as small as possible, so that the nodes soon reuse the same memory. */
     private static final int SESSION_BYTES = MOST_CLIENTS * Events.MAX_LENGTH;
 
     private static final String HOST = "127.0.0.1";

@@ -23,8 +23,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Cost of a timer on one replica, for several numbers of pending timers. In each millisecond of replicated time, the benchmark uses 1,000
- * timers. {@link Use} says what happens to them. The score is for one timer.
+ * Cost of a timer on one replica, for several numbers of pending timers. In each millisecond of replicated time, the benchmark processes
+ * 1,000 timers. {@link Use} says what happens to them. The score is for one timer.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -98,16 +98,16 @@ public class TimerBenchmark {
     /** A state machine that uses timers. The first command starts all timers. */
     private static final class TimerLoad implements TimedStateMachine {
         /**
-         * Difference between the ids of two timers that are renewed one after the other. It is a prime number, so all timers get their
-         * turn.
+         * Difference between the ids of two timers that are renewed one after the other. It is a prime number, so every timer is renewed
+         * once before any timer is renewed again.
          */
         private static final int STRIDE = 618_031;
 
         private final Use use;
         private final int pending;
-        /** Time in which each timer is used once. */
+        /** Time in which the benchmark processes every pending timer once. */
         private final int periodMs;
-        /** Additional delay of timers that must not expire. */
+        /** Time that is added to the expiry time, so that timers are cancelled or renewed before they expire. */
         private final int slackMs;
 
         private @Nullable Timers clock;

@@ -14,8 +14,8 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /**
  * Sends an AppendEntries message and its answer between two transports on one thread. The messages travel either through a ring in this
- * process or over loopback TCP. Both ends only count frames. So the score is the cost of encoding the messages, computing their checksums
- * and transferring them.
+ * process or over loopback TCP. The receivers do nothing but count the frames. So the score is the cost of encoding the messages, computing
+ * their checksums and transferring them.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -49,7 +49,7 @@ public class TransportBenchmark {
         pair = new TransportPair(carrier == Carrier.TCP, payloadBytes, batch, System::nanoTime);
     }
 
-    /** Disconnects them. */
+    /** Disconnects the two nodes. */
     @TearDown
     public void close() throws IOException {
         pair.close();

@@ -33,7 +33,7 @@ final class TransportPair implements AutoCloseable {
     private static final int FOLLOWER = 2;
     private static final long CLUSTER_ID = 1;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
-    /** Not used, because the leader opens the connection. */
+    /** Placeholder for the follower's port. No node connects to it, because the follower opens the connection. */
     private static final int NO_PORT = 1;
 
     private final boolean selects;
@@ -49,8 +49,8 @@ final class TransportPair implements AutoCloseable {
     private final PeerPublisher replies;
 
     /**
-     * The time that the transports see. This time stops when the transports are connected. The reason is that a comparison pauses this
-     * process. With the real time, the transports would close the silent connection after a long pause, and lose a message.
+     * The time that the transports see. This time stops advancing once the transports are connected, because a comparison of two builds
+     * pauses this process. With the real time, the transports would close the silent connection after a long pause, and lose a message.
      */
     private long nowNs;
 
@@ -157,7 +157,7 @@ final class TransportPair implements AutoCloseable {
 
         @Override
         public void onPeerConnected(final int peerId) {
-            // Nothing to do: the constructor asks the transport whether it is connected.
+            // Nothing to do: the constructor of TransportPair polls the transport until it is connected.
         }
 
         @Override

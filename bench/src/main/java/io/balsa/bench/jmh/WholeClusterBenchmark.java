@@ -34,8 +34,8 @@ public class WholeClusterBenchmark {
     public int batch;
 
     /**
-     * Length of an additional warm-up. Complete nodes run a lot of code, and compiling that code takes longer than the warm-up iterations
-     * of a comparison.
+     * Length of a warm-up that runs in addition to JMH's warm-up iterations. Complete nodes run a lot of code, and compiling that code
+     * takes longer than those iterations last in a comparison of two builds.
      */
     private static final long WARM_UP_NS = TimeUnit.MILLISECONDS.toNanos(500);
 

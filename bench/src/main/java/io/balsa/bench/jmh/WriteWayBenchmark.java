@@ -22,7 +22,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Compares ways to make the next bytes of a preallocated file durable, for several numbers of bytes. {@link io.balsa.log} uses {@link Way#WRITE}.
+ * Compares ways to write a preallocated file sequentially and durably, for several write sizes. {@link io.balsa.log} uses
+ * {@link Way#WRITE}.
  *
  * <p>The file is in the temporary directory, {@code -Djava.io.tmpdir}. The setup writes the whole file once. So later writes allocate no block
  * and do not change the file's size. At the end of the file, writing continues at its start.
@@ -86,7 +87,10 @@ public class WriteWayBenchmark {
         };
     }
 
-    /** Returns the option for {@code O_DIRECT}. Its class is not part of Java's API, so recent compilers warn of each use. */
+    /**
+     * Returns the option for {@code O_DIRECT}. The method uses reflection, because the option's class is not part of Java's API, and recent
+     * compilers warn about each direct use.
+     */
     private static OpenOption direct() throws IOException {
         try {
             return (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
@@ -122,7 +126,7 @@ public class WriteWayBenchmark {
         Files.delete(path);
     }
 
-    /** Makes the next bytes durable. */
+    /** Writes {@code syncBytes} bytes at the current position, and makes them durable. */
     @Benchmark
     public void sync() throws IOException {
         switch (way) {
