@@ -1,10 +1,10 @@
 package io.balsa.bench.load;
 
 /**
- * The schedule of an open loop: a rate, with equal gaps or with the random gaps of independent users.
+ * The schedule of an open loop: a rate, and the gaps between commands. The gaps are either equal, or random as with independent users.
  *
- * <p>Each call of {@link #times} returns the same sequence of times. So the sending thread and the thread that wakes it do not have to
- * share any state.
+ * <p>Each call of {@link #times} returns the same sequence of times. So the sending thread and the thread that wakes it each have their own
+ * copy, and share no state.
  *
  * @param ratePerSecond mean rate per second, at least 1
  * @param seed seed of POISSON gaps, 0 for CONSTANT; the same seed gives the same gaps
@@ -41,7 +41,7 @@ public record Arrivals(Kind kind, int ratePerSecond, long seed) {
     }
 
     /**
-     * Returns the times of a load.
+     * Returns the times at which the commands of a load are due.
      *
      * @param startNs start of the load, on the monotonic clock
      */

@@ -11,7 +11,7 @@ public interface CommandPort {
     /**
      * Sends one command.
      *
-     * @param tag returned with the answer
+     * @param tag number that identifies the command; it is returned with the answer
      * @return false if too many commands are outstanding; call {@link #poll} and retry
      */
     boolean offer(long tag);

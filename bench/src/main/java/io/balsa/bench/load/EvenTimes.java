@@ -1,6 +1,6 @@
 package io.balsa.bench.load;
 
-/** Equal gaps: command {@code i} is due at {@code start + i / rate}, so rounding errors do not add up. */
+/** Arrival times with equal gaps. Command {@code i} is due at {@code start + i / rate}, so rounding errors do not add up. */
 final class EvenTimes implements ArrivalTimes {
     private static final long NS_PER_SECOND = 1_000_000_000L;
 

@@ -22,8 +22,8 @@ public final class KvPort implements CommandPort, ReplyHandler, AutoCloseable {
     private KvCommands commands;
     private @Nullable AnswerHandler handler;
     /**
-     * The sequence number of the load's first command. A command's tag is its sequence number minus this value. For commands of an earlier
-     * load, the difference is negative.
+     * The sequence number of the load's first command. A command's tag is its sequence number minus this value. So commands of an earlier
+     * load get a negative tag.
      */
     private long firstSequence;
 
@@ -48,7 +48,7 @@ public final class KvPort implements CommandPort, ReplyHandler, AutoCloseable {
      */
     public void awaitConnected(final Duration timeout) {
         final long startNs = System.nanoTime();
-        // The node may have closed the connection since the last poll.
+        // Poll first, because the node may have closed the connection since the last poll.
         client.poll();
         while (!client.isConnected()) {
             if (System.nanoTime() - startNs > timeout.toNanos()) {

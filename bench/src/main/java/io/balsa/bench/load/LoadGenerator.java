@@ -1,6 +1,6 @@
 package io.balsa.bench.load;
 
-/** Sends load to a cluster until the end of its window. */
+/** Sends load to a cluster until the end of a given time window. */
 public interface LoadGenerator {
     /**
      * Sends commands, receives answers and measures. Returns after all answers have arrived, or when the time limit for the last answers

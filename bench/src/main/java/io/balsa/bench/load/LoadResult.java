@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The results of a load generator.
  *
  * @param intended commands that were due in the measured part; for a closed loop, the commands sent
- * @param answered intended commands that were answered before the end of the measured part
+ * @param answered those of the {@code intended} commands that were answered before the end of the measured part
  * @param unanswered commands of the whole load that were never answered
  * @param refused commands of the whole load that were answered with a failure
  * @param firstRefusal the first of these failures
@@ -23,7 +23,10 @@ public record LoadResult(
         double measuredSeconds,
         LatencyTrack response,
         LatencyTrack service) {
-    /** Smallest share of an open loop's commands that must be answered in time. With a smaller share, the results are meaningless. */
+    /**
+     * Smallest share of an open loop's commands that must be answered before the measured part ends. With a smaller share, the results are
+     * meaningless.
+     */
     public static final double REQUIRED_SHARE = 0.99;
 
     /** Returns the answers per second in the measured part. */
@@ -47,7 +50,8 @@ public record LoadResult(
             return "no command was answered in the measured time: seconds=" + measuredSeconds;
         }
         if (ratePerSecond > 0 && answered < REQUIRED_SHARE * intended) {
-            // Compare with the commands that were due, not with the mean rate. With Poisson arrivals, the two differ.
+            // "intended" counts the commands that were due. With Poisson arrivals, that count differs from the
+            // configured rate multiplied by the time.
             return "rate missed: intended=%,.0f/s, achieved=%,.0f/s"
                     .formatted(intended / measuredSeconds, answeredPerSecond());
         }

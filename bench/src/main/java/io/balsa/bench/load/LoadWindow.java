@@ -1,7 +1,8 @@
 package io.balsa.bench.load;
 
 /**
- * The start of a load, its measured part, and the time to wait for the last answers. All times are on the monotonic clock, in nanoseconds.
+ * The phases of a load: the warm-up, the measured part, and the wait for the last answers. All times are on the monotonic clock, in
+ * nanoseconds.
  *
  * @param startNs when the first command may be sent
  * @param measureFromNs the end of the warm-up

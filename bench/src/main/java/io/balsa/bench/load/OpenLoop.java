@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Sends commands at fixed times, no matter how fast the answers arrive.
  *
  * <p>A command may be sent late, because the port accepts no more commands, or because this thread was not running. The command's response
- * time still counts from the time at which it was due. The service time counts from the time at which it was sent. The difference is
- * waiting time that a closed loop would hide.
+ * time still counts from the time at which it was due. The service time counts from the time at which it was sent. The difference between
+ * the two is waiting time that a closed loop would hide.
  *
  * <p>Threading: {@link #run} on one thread; any thread may call {@link #completed}. Nothing is allocated while it runs.
  */

@@ -8,10 +8,10 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Wakes an open loop when its next command is due.
  *
- * <p>A selector waits for whole milliseconds, which is too coarse for a schedule in microseconds. A generator that spins until the next
- * command is due would take a core away from the cluster. So the generator blocks in its selector, where an answer wakes it immediately.
- * The pacer's thread sleeps until the next command is due, and then wakes the generator. Above 20,000 commands per second, the generator
- * sends several commands after each wake-up.
+ * <p>A selector's timeout is in whole milliseconds, which is too coarse for a schedule in microseconds. A generator that spins until the
+ * next command is due would take a core away from the cluster. So the generator blocks in its selector, where an answer wakes it
+ * immediately. The pacer's thread sleeps until the next command is due, and then wakes the generator. Above 20,000 commands per second, the
+ * generator sends several commands after each wake-up.
  *
  * <p>Threading: runs on its own thread, which {@link #close} stops.
  */
@@ -52,7 +52,7 @@ public final class Pacer implements AutoCloseable {
 
     /**
      * Asks Linux not to delay this thread's timers. By default, Linux delays them by up to 50 us to save wake-ups. If this request fails,
-     * the schedule is less exact. The latencies then include the delay, because they count from the due time.
+     * commands are sent slightly late. The latencies include that delay, because they count from the time at which a command was due.
      */
     private static void askForPreciseTimers() {
         try {

@@ -6,8 +6,8 @@ import java.util.Arrays;
  * Stores when each outstanding command was due and when it was sent, by its tag. Tags increase by one from 0. Answers may arrive in any
  * order.
  *
- * <p>The store is a ring. A new tag must wait while an unanswered command still uses its slot. So the size of the ring limits the number of
- * outstanding commands.
+ * <p>The times are kept in a ring. A new tag must wait while an unanswered command still uses its slot. So the size of the ring limits the
+ * number of outstanding commands.
  */
 final class SendTimes {
     private static final int CAPACITY = 1 << 18;
@@ -33,12 +33,12 @@ final class SendTimes {
         outstanding++;
     }
 
-    /** Returns when a command was due. The command must be outstanding, or be the command that was removed last. */
+    /** Returns the time at which a command was due. The command must be outstanding, or be the command that was removed last. */
     long dueNs(final long tag) {
         return dueNs[(int) tag & MASK];
     }
 
-    /** Removes a command and returns when it was sent. */
+    /** Removes a command and returns the time at which it was sent. */
     long onAnswered(final long tag) {
         final long time = sentNs[(int) tag & MASK];
         if (time == FREE) {

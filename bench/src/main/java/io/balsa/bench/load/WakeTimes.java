@@ -1,8 +1,8 @@
 package io.balsa.bench.load;
 
 /**
- * The times at which to wake a load generator, so that it sends on time. The generator is woken for each command that is due, but at most
- * once per period. Commands that are due within one period are sent together at its end.
+ * The times at which to wake a load generator, so that it sends on time. The generator is woken for each command that is due, but two
+ * wake-ups are at least {@code minPeriodNs} apart. Commands that become due between two wake-ups are sent together at the second one.
  *
  * <p>Threading: one thread.
  */

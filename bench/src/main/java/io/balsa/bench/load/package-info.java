@@ -1,8 +1,8 @@
 /**
  * Sends load to a cluster and measures the answers.
  *
- * <p>A {@link io.balsa.bench.load.ClosedLoop} keeps a fixed number of commands outstanding: it sends a new one when one is answered. It
- * shows the highest throughput of a cluster. It measures the latency that callers see if they wait for each answer.
+ * <p>A {@link io.balsa.bench.load.ClosedLoop} keeps a fixed number of commands outstanding: it sends a new one when one is answered. A
+ * closed loop shows the highest throughput of a cluster. It also measures the latency that callers see if they wait for each answer.
  *
  * <p>An {@link io.balsa.bench.load.OpenLoop} sends commands at fixed times, whether or not earlier ones were answered. Independent users
  * behave like this. The gaps between commands are equal or random ({@link io.balsa.bench.load.Arrivals}). A command's latency counts from
