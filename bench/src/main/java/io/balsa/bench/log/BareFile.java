@@ -7,21 +7,22 @@ import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A preallocated file with the length of a segment. It is written from start to end repeatedly. Threading: one owner.
+ * A preallocated file with the length of a log segment. The minimal loop, with which the log is compared, writes this file repeatedly from
+ * start to end. Threading: one owner.
  */
 final class BareFile implements AutoCloseable {
     private static final int FILE_BYTES = LogConfig.DEFAULT_SEGMENT_BYTES;
     /**
-     * The file is first written in blocks of this size, like the log's own files. The size matters, because the kernel caches a file in the
-     * units in which it was written.
+     * The file is filled with zeros in blocks of this size, like the log's own files. The size matters, because the kernel caches a file in
+     * the units in which it was written.
      */
     private static final int LAYING_BYTES = 16 * 1024;
 
     private final TemporaryFolder folder = new TemporaryFolder("balsa-bench-bare-");
     private final FileChannel channel;
     /**
-     * Source buffer. The loop moves through this buffer, as the log moves through its append buffer. So the bytes are not always in the L1
-     * cache.
+     * The bytes to write. Each write takes the next part of this buffer, as the log does with its append buffer. So the bytes are not
+     * always in the L1 cache.
      */
     private final ByteBuffer source = ByteBuffer.allocateDirect(LogConfig.DEFAULT_BUFFER_BYTES);
 
@@ -49,7 +50,7 @@ final class BareFile implements AutoCloseable {
         }
     }
 
-    /** Writes and syncs the next bytes. */
+    /** Writes {@code length} bytes at the current position, and syncs them. */
     void sync(final int length) throws IOException {
         if (position + length > FILE_BYTES) {
             position = 0;

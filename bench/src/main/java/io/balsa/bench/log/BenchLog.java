@@ -87,7 +87,7 @@ public final class BenchLog implements AutoCloseable {
         }
     }
 
-    /** Returns the hard state in the same directory. The caller must close it. */
+    /** Opens the hard state file in the log's temporary directory. The caller must close it. */
     public HardStateFile openHardState() {
         return directory.openHardState();
     }

@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Reads a segment through a cursor, which checks every entry. Compares the speed with two loops that do not parse the segment. One loop
- * adds up the same mapped memory, eight bytes at a time. The other loop computes a CRC32C for each entry.
+ * reads the same mapped memory as {@code long} values, and adds them up. The other loop computes a CRC32C for each entry.
  */
 public final class ReadComparison implements AutoCloseable {
     private static final int ROUNDS = 40;
@@ -41,7 +41,7 @@ public final class ReadComparison implements AutoCloseable {
         stride = EntryFrame.alignedLength(payloadLength);
         bench = new BenchLog(payloadLength);
         bench.fillSegments(1);
-        // The range keeps the segment mapped until another range is requested.
+        // The segment stays mapped until the "range" object is used for another call of map().
         entries = bench.log().map(1, Integer.MAX_VALUE, Integer.MAX_VALUE, range);
         bytes = range.bytes().duplicate().order(ByteOrder.nativeOrder());
         cursor = bench.log().newCursor();
@@ -83,7 +83,7 @@ public final class ReadComparison implements AutoCloseable {
         return sum;
     }
 
-    /** Adds up the segment's entries, eight bytes at a time. */
+    /** Reads the bytes of the segment's entries as {@code long} values, and adds them up. */
     public long addLongs() {
         final int until = range.offset() + range.length();
         long sum = 0;

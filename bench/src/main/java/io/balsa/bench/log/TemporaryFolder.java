@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A temporary directory below {@code java.io.tmpdir}, which selects the disk to measure. The owner deletes the directory. If the JVM is
- * interrupted, a shutdown hook deletes it.
+ * A temporary directory below {@code java.io.tmpdir}, so that this property selects the disk to measure. The owner deletes the directory.
+ * If the JVM is interrupted, a shutdown hook deletes it.
  *
  * <p>Threading: one owner.
  */

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** Runs a minimal loop and the log in turns, and compares the cost of each turn. Threading: one owner. */
+/** Runs a minimal loop and the log in turns, and compares their costs in each pair of turns. Threading: one owner. */
 final class Turns {
     /** Length of the warm-up. During the warm-up, the JVM compiles the hot code, as it does soon after a node starts. */
     private static final long WARMUP_NS = 1_000_000_000L;
@@ -49,7 +49,9 @@ final class Turns {
         return sorted[(int) Math.round((sorted.length - 1) * quantile)];
     }
 
-    /** Returns the median costs of the loop and of the log, and the median and interquartile range of their ratios. */
+    /**
+     * Returns the median costs of the loop and of the log as text. The text also has the median and the quartiles of the ratio log/loop.
+     */
     String report(final String what, final String unit) {
         return String.format(
                 Locale.ROOT,

@@ -28,8 +28,8 @@ final class WaitingWriters implements AutoCloseable {
     private final Thread appender = Thread.currentThread();
 
     /**
-     * For each sync during a call of {@link #write}: its end time, and the last entry that it made durable. The sync threads write these
-     * arrays, one thread at a time.
+     * For each sync during a call of {@link #write}: its end time, and the index of the last entry that it made durable. The sync threads
+     * write these arrays, one thread at a time.
      */
     private final long[] endsNs;
 
@@ -59,8 +59,8 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Starts the thread of an agent. The sync agent stores errors and never throws them. An error of the segment agent makes the log fail,
-     * so the next sync reports it.
+     * Starts the thread of an agent. The thread needs no error handling. The sync agent stores errors and never throws them. An error of
+     * the segment agent makes the log fail, so the next sync reports it.
      */
     private void start(final Agent work, final IdleStrategy idleStrategy) {
         final AgentRunner runner = new AgentRunner(idleStrategy, error -> {}, null, work);
@@ -74,7 +74,7 @@ final class WaitingWriters implements AutoCloseable {
             endsNs[sync] = System.nanoTime();
             lastIndexes[sync] = agent.completedSequence();
         }
-        // Update the count first. A writer that sees its entry as durable must also see the new count of syncs.
+        // Update syncs before durableIndex. A writer that sees its entry as durable must also see the new sync count.
         syncs = syncsBefore + sync + 1;
         durableIndex = agent.completedSequence();
         LockSupport.unpark(appender);
@@ -82,7 +82,7 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Runs the writers until a number of syncs has ended, and returns when no writer waits any more.
+     * Runs the writers until {@code syncCount} syncs have ended. Returns when no writer is waiting any more.
      *
      * @param first number of writers in the first group. This is also the highest number of writers that append at once. The first sync
      *     covers their entries. The other writers append during that sync, and the second sync covers their entries. The groups then take
@@ -114,8 +114,8 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Waits until a sync thread has started to sync the entries of the waiting writers. The writers that got the latest answers append
-     * again only after that, as in a node.
+     * Waits until a sync thread has started to sync the entries of the waiting writers. Only then do the other writers, whose entries have
+     * just become durable, append again. A node has the same order.
      */
     private void letNextSyncBegin() {
         while (agent.isDue()) {
@@ -128,7 +128,7 @@ final class WaitingWriters implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             bench.append();
         }
-        // The sequence number of a sync is the index of its last entry.
+        // Use the index of the last entry as the sequence number of the sync request.
         agent.request(bench.log().lastIndex());
         agent.wake();
     }
@@ -143,7 +143,7 @@ final class WaitingWriters implements AutoCloseable {
 
     /**
      * Returns the number of entries that a given sync of the last {@link #write} made durable. The result is 0 if a later sync finished
-     * earlier. Syncs count from 0, and the argument must be at least 1.
+     * first and so covered these entries. Syncs count from 0, and the argument must be at least 1.
      */
     int entriesOf(final int sync) {
         return (int) (lastIndexes[sync] - lastIndexes[sync - 1]);
