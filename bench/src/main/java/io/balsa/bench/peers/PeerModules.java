@@ -24,7 +24,7 @@ public final class PeerModules {
 
     private static final String FOLDER = "peers";
 
-    /** A file that the build of a module writes after it has compiled the classes. */
+    /** The file with a module's class path. The build of the module writes this file after it has compiled the classes. */
     private static final String CLASS_PATH = "target/classpath.txt";
 
     /** Modules that are built together with an adapter. */
@@ -37,7 +37,7 @@ public final class PeerModules {
     private final Consumer<String> progress;
 
     /**
-     * Creates the list for the project's folder.
+     * Creates the list of modules below the project's root folder.
      *
      * @param progress notified when a module is built
      */

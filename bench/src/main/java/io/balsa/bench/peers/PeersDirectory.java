@@ -12,7 +12,7 @@ import java.time.Instant;
 import org.HdrHistogram.Histogram;
 
 /**
- * The files of one run.
+ * The files of one comparison with other systems.
  *
  * <pre>
  *   peers.json                 the results, replaced after each trial

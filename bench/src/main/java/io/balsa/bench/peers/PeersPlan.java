@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The plan of a run.
+ * The plan of a comparison with other systems.
  *
  * @param systems names of the systems on the command line, Balsa first
  * @param durable whether every node syncs a command to its disk before it acknowledges the command; if false, all data is in memory
@@ -35,18 +35,18 @@ public record PeersPlan(
     /** Seconds to start a cluster, elect a leader and end a trial. */
     private static final double START_SECONDS = 6;
 
-    /** Approximate speed at which a system writes the log for a measurement of recovery. */
+    /** Approximate speed at which a system writes the log that it must later recover. */
     private static final double MEGABYTES_PER_SECOND = 30;
 
-    /** Approximate speed at which a system fills a store. */
+    /** Approximate speed at which a system fills a key-value store. */
     private static final double KEYS_PER_SECOND = 50_000;
 
-    /** Returns the name under which Balsa runs. */
+    /** Returns the system name of Balsa in this run. */
     public String balsa() {
         return systems.get(0);
     }
 
-    /** Returns the approximate duration of one system in one round. */
+    /** Returns approximately how long it takes to measure one system in one round. */
     double trialSeconds() {
         final double writingSeconds =
                 loads.stream().mapToInt(PeerLoad::logMegabytes).sum() / MEGABYTES_PER_SECOND;
@@ -66,7 +66,7 @@ public record PeersPlan(
         return rounds * systems.size() * trialSeconds();
     }
 
-    /** Returns the systems in the order of a round. Rounds count from 1, and each one starts with a different system. */
+    /** Returns the systems in the order in which they run in a round. Rounds count from 1. Each round starts with a different system. */
     List<String> turns(final int round) {
         final List<String> turns = new ArrayList<>(systems);
         Collections.rotate(turns, 1 - round);

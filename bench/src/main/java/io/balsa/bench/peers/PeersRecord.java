@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param startedAt start time in UTC, in ISO 8601 format
  * @param missing requested systems that could not be built
  * @param probes measurements of the disk and the loopback network, before the first trial and after the last
- * @param stalls how long busy threads were kept from running, measured before the first trial; null in runs of older versions
+ * @param stalls how long the machine paused threads that were ready to run, measured before the first trial; null in runs of older versions
  * @param trials the trials, in order of time
  */
 public record PeersRecord(

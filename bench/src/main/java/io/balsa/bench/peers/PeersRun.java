@@ -149,7 +149,7 @@ public final class PeersRun {
         try {
             folders.close();
         } catch (final IOException e) {
-            // The next run in the same directory deletes the folders.
+            // Ignore the error: the next run in the same directory deletes the folders.
             return;
         }
     }

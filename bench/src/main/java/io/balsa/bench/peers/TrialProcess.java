@@ -36,7 +36,7 @@ final class TrialProcess implements AutoCloseable {
     }
 
     /**
-     * Runs a plan, and prints each result immediately.
+     * Runs a trial, and prints the result of each load immediately.
      *
      * @throws IOException if the process cannot be started, or if the run is being stopped
      */
@@ -89,7 +89,7 @@ final class TrialProcess implements AutoCloseable {
         closed = true;
         final Process running = process;
         if (running != null) {
-            // Terminate the process normally, so that it can kill its nodes before it exits.
+            // Send a normal termination signal, not SIGKILL, so that the process can kill its nodes before it exits.
             running.destroy();
             running.onExit().join();
         }

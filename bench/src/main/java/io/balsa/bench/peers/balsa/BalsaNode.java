@@ -30,11 +30,11 @@ final class BalsaNode {
         if (setup.killsNodes()) {
             final long ticks = PeerSetup.ELECTION_TIMEOUT_MS / NodeSetting.TICK_MS.defaultValue();
             config.set(NodeSetting.ELECTION_TICKS, ticks).set(NodeSetting.HEARTBEAT_TICKS, ticks / 10);
-            // A recovery must read and apply the whole log.
+            // Turn snapshots off, so that a recovery must read and apply the whole log.
             config.set(NodeSetting.SNAPSHOT_ENTRIES, 0);
         } else {
-            // Keep the log short, so that it soon reuses its files. With the default settings, a node does this only
-            // after its first gigabytes.
+            // Keep the log short, so that it soon reuses its segment files. With the default settings, a node reuses
+            // files only after it has written several gigabytes.
             config.set(NodeSetting.SNAPSHOT_LOG_BYTES, NodeSetting.SEGMENT_BYTES.defaultValue())
                     .set(NodeSetting.LOG_TAIL_ENTRIES, 0);
         }

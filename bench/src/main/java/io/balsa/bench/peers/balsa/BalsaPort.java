@@ -11,7 +11,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of Balsa that sends commands without waiting for answers. Its sequence numbers increase by one with each command, like the tags.
+ * A client of Balsa that sends commands without waiting for answers. Both the session's sequence numbers and the load's tags increase by
+ * one with each command, so their difference is constant.
  */
 final class BalsaPort implements PeerClient, ReplyHandler {
     /**
@@ -23,7 +24,7 @@ final class BalsaPort implements PeerClient, ReplyHandler {
     private static final int RETAINED_COMMANDS = 512;
     private static final int LEAST_RETAINED_BYTES = 4 << 20;
     private static final int BUFFER_BYTES = 256 << 10;
-    /** Minimum limits of one client, if many clients share the load. */
+    /** The limits are divided among the clients, but each client gets at least these values. */
     private static final int LEAST_OUTSTANDING = 16;
 
     private static final int LEAST_BUFFER_BYTES = 16 << 10;

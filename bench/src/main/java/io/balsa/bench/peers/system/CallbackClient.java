@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Base class of clients that receive answers on the system's own threads. It passes the answers to the load's thread. The measured latency
- * includes this step. Every caller that waits for a future has the same cost.
+ * includes this handover between threads. An application that waits for a future pays the same cost.
  */
 public abstract class CallbackClient implements PeerClient {
     private static final long NO_TAG = -1;

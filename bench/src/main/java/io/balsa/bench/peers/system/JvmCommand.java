@@ -13,7 +13,7 @@ public final class JvmCommand {
             "-XX:+UseG1GC",
             // Without this flag, the JVM writes statistics to a memory-mapped file. That write can wait for the disk.
             "-XX:+PerfDisableSharedMem",
-            // Without this flag, a selector allocates memory for each ready socket whose descriptor is above 127.
+            // Without this flag, a selector allocates an Integer for each ready socket whose descriptor is above 127.
             "-Djava.lang.Integer.IntegerCache.high=16384",
             "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
             "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",

@@ -84,7 +84,7 @@ public record PeerSetup(
         return HOST + ":" + port(node, number);
     }
 
-    /** Returns the addresses of the same port of all nodes, separated by commas. */
+    /** Returns one address for each node, separated by commas. Each address has the node's port with the given number. */
     public String addresses(final int number) {
         return IntStream.range(0, nodes).mapToObj(node -> address(node, number)).collect(Collectors.joining(","));
     }

@@ -6,7 +6,7 @@ import java.util.List;
  * A replicated system that can be measured.
  *
  * <p>The system's state machine counts commands. After it has applied a command, it answers with the command's first 8 bytes and the count.
- * A store with its own state machine answers in its own format.
+ * A key-value store has its own state machine, and answers in its own format.
  *
  * <p>Each node runs as a separate process on the loopback network. Threading: one thread.
  */

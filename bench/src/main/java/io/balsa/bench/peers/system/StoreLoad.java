@@ -7,7 +7,7 @@ import java.util.Locale;
  * What a load does in a key-value store. Each request chooses its key at random.
  *
  * @param keys number of keys that the store contains before the load starts
- * @param count number of keys in a range, or number of watchers; 0 for other kinds
+ * @param count number of keys in a range, or number of watchers; 0 for other kinds of load
  */
 public record StoreLoad(Kind kind, int keys, int count) {
     /** The kinds of loads. */

@@ -14,7 +14,7 @@ import java.util.concurrent.Future;
 final class JointLoad implements LoadGenerator {
     private final List<LoadGenerator> parts;
 
-    /** Creates the joint load from at least one load. All loads have the same window. */
+    /** Creates the joint load from at least one load. All loads have the same time window. */
     JointLoad(final List<LoadGenerator> parts) {
         this.parts = List.copyOf(parts);
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     answered
  * @param nodeMicrosPerCommand processor time of all nodes for one command
  * @param clientMicrosPerCommand processor time of the client's process for one command
- * @param refusedShare share of the machine's processor time that its host or a quota withheld
+ * @param refusedShare share of the machine's processor time that the machine did not get, because of its hypervisor or a CPU quota
  * @param otherShare share of the machine's processor time that other programs used
  * @param nodeBytes mean resident memory of the nodes before they were killed; 0 for other loads, or if the system does not report it
  * @param hlog file of the raw latencies, relative to the run's folder

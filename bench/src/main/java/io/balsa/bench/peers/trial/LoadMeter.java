@@ -28,7 +28,7 @@ import java.util.concurrent.TimeoutException;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** Runs one load on a cluster, and reads the used processor time at the start and the end of the measured part. */
+/** Runs one load on a cluster, and reads the counters of processor time at the start and the end of the measured part. */
 final class LoadMeter {
     private static final double NS_PER_SECOND = 1e9;
     private static final double NS_PER_US = 1e3;
@@ -48,7 +48,7 @@ final class LoadMeter {
         this.output = output;
     }
 
-    /** The resources used until a given time. */
+    /** The number of answered commands and the processor times, at one moment. */
     private record Reading(long completed, long nodesNs, long clientNs, Optional<ProcessorTime> machine) {}
 
     /** Runs a load without measuring it. */
@@ -100,7 +100,10 @@ final class LoadMeter {
         }
     }
 
-    /** Divides the load and the clients among the threads. If the load is too small, some threads get no load. */
+    /**
+     * Divides the load and the clients among the threads. If the rate or the number of outstanding commands is below the number of threads,
+     * some threads stay unused.
+     */
     private static LoadGenerator generator(
             final PeerLoad load, final List<PeerClient> clients, final LoadWindow window, final List<Pacer> pacers) {
         final List<LoadGenerator> parts = new ArrayList<>();
@@ -111,8 +114,7 @@ final class LoadMeter {
             final int share = whole / ports.size() + (i < whole % ports.size() ? 1 : 0);
             final LatencyTrack response = track(load, window);
             if (load.hasRate()) {
-                // Use random gaps. The threads are independent, so with equal gaps they would all send at the same
-                // times.
+                // With several threads, use random gaps. With equal gaps, all threads would send at the same moments.
                 final Arrivals arrivals = ports.size() == 1 ? Arrivals.constant(share) : Arrivals.poisson(share, i);
                 pacers.add(new Pacer(port, window.startNs(), arrivals));
                 parts.add(

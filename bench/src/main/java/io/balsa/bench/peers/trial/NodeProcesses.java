@@ -83,7 +83,10 @@ final class NodeProcesses implements AutoCloseable {
         logs.clear();
     }
 
-    /** Explains why a client got no answer. If a node has ended, returns its last output. Otherwise returns the given problem. */
+    /**
+     * Explains why a client got no answer. If a node has ended, returns the last lines of its output. Otherwise returns the message of the
+     * given exception.
+     */
     String explain(final Exception problem) {
         for (int node = 0; node < processes.size(); node++) {
             if (!processes.get(node).isAlive()) {

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Binds a process to the thread that starts it. The kernel kills the process when that thread ends, even if the thread's JVM gets SIGKILL.
- * This needs the program {@code setpriv}. If the program is missing, the process keeps running.
+ * Ties the lifetime of a process to the thread that starts it. The kernel kills the process when that thread ends, even if the thread's JVM
+ * gets SIGKILL. This needs the program {@code setpriv}. If the program is missing, the process keeps running.
  */
 public final class OwnedCommand {
     private static final Path SETPRIV = Path.of("/usr/bin/setpriv");
@@ -15,8 +15,8 @@ public final class OwnedCommand {
     private OwnedCommand() {}
 
     /**
-     * Returns a command that runs the given command with this binding. No additional process is created, so the process id is that of the
-     * given command.
+     * Returns the given command, wrapped so that its process ends with the starting thread. No additional process is created, so the
+     * process id is that of the given command.
      */
     public static List<String> of(final List<String> command) {
         final List<String> owned = new ArrayList<>();

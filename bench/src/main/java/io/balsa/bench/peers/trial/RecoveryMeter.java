@@ -27,7 +27,7 @@ final class RecoveryMeter implements CommandPort.AnswerHandler {
     private final String key;
     private long sentCount;
     private long answeredCount;
-    /** Commands that failed, for example because there was no leader. New commands are sent in their place. */
+    /** Number of commands that failed, for example because there was no leader. New commands are sent in their place. */
     private long failedCount;
 
     private long answeredNs;

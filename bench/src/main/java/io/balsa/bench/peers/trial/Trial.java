@@ -119,8 +119,8 @@ public final class Trial {
     }
 
     /**
-     * Runs every load for a short time. A JVM compiles code again when the load changes. This compilation takes more processor time than the
-     * commands themselves.
+     * Runs every load for a short time. A JVM compiles code again when the load changes. That compilation must not be measured, because it
+     * takes more processor time than the commands themselves.
      */
     private void warmUp(final PeerSystem system, final PeerSetup setup) throws InterruptedException {
         for (final PeerLoad load : plan.loads()) {
@@ -154,7 +154,7 @@ public final class Trial {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (final IllegalStateException e) {
-            // The process is already shutting down, and the hook runs.
+            // The process is already shutting down, and the shutdown hook is running.
             return;
         }
     }

@@ -15,7 +15,7 @@ import java.util.List;
  * @param warmupSeconds warm-up of each load
  * @param seconds measured duration of each load
  * @param folder empty folder for the nodes' data; the caller deletes it
- * @param buffers a second folder, in memory, for buffers that processes share
+ * @param buffers a folder in memory, for buffers that processes share
  * @param output folder of the run, for latencies, logs and the results
  */
 public record TrialPlan(
