@@ -3,7 +3,7 @@ package io.balsa.bench.probe;
 /**
  * The share of the machine's processor time that was unavailable during a measurement.
  *
- * @param refusedShare share that the host gave to other machines or that a quota withheld, 0 to 1
+ * @param refusedShare share that the hypervisor gave to other virtual machines or that a CPU quota withheld, 0 to 1
  * @param othersShare share that programs other than the measured ones used, 0 to 1
  */
 public record Disturbance(double refusedShare, double othersShare) {

@@ -28,7 +28,7 @@ final class HiccupRecorder {
         nextNs = startNs + PERIOD_NS;
     }
 
-    /** Returns when the next wake-up is due. */
+    /** Returns the time at which the next wake-up is due. */
     long nextNs() {
         return nextNs;
     }

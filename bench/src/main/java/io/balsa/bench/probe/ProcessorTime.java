@@ -9,7 +9,7 @@ import java.util.Optional;
  * A reading of Linux's counters of processor time. The difference between two readings shows how much time the machine did not get. Either
  * the host gave that time to other virtual machines (steal time), or a container had used up its quota.
  *
- * @param busy time in which processors were busy, in ticks
+ * @param busy time in which processors were busy, in the kernel's clock ticks
  * @param stolen time that the host of a virtual machine gave to others, in ticks
  * @param total time of all processors, in ticks
  * @param throttledNs time during which a quota stopped the tasks of this container, on all processors together; 0 without a quota
@@ -19,7 +19,9 @@ public record ProcessorTime(long busy, long stolen, long total, long throttledNs
     private static final Path STATISTICS = Path.of("/proc/stat");
     private static final Path QUOTA = Path.of("/sys/fs/cgroup/cpu.stat");
 
-    /** Fields of the first line after its name: user, nice, system, idle, iowait, irq, softirq, steal. */
+    /**
+     * Number of fields after the word "cpu" in the first line of {@code /proc/stat}: user, nice, system, idle, iowait, irq, softirq, steal.
+     */
     private static final int FIELDS = 8;
 
     private static final int IDLE = 3;

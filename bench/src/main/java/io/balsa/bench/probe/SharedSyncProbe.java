@@ -113,8 +113,8 @@ public final class SharedSyncProbe {
     private void onRoundStart() {
         final long nowNs = System.nanoTime();
         if (rounds == 0) {
-            // Start the clock only now. On a busy disk, creating the files of three nodes may take longer than the
-            // rounds.
+            // Start the clock at the first round. On a busy disk, creating the three files may take longer than the
+            // whole measurement.
             startNs = nowNs;
         }
         if (rounds > 0 && (nowNs - startNs >= durationNs || rounds == MAX_ROUNDS)) {

@@ -31,7 +31,7 @@ public final class StallProbe {
      *
      * @param share share of the time during which a core was stalled, 0 to 1
      * @param longestNs longest stall of a core
-     * @param capped whether the stalls ended at regular times, as with a quota of processor time
+     * @param capped whether the stalls ended at regular times, which indicates a quota of processor time
      */
     public record Stalls(double share, long longestNs, boolean capped) {}
 
@@ -99,8 +99,8 @@ public final class StallProbe {
     }
 
     /**
-     * Returns whether events happen at the same phase of a period. To compare the phases, the method treats each time as an angle. One
-     * period is a full circle.
+     * Returns whether the given times all fall at about the same offset within the quota period. To compare the offsets, the method treats
+     * each time as an angle. One period is a full circle.
      */
     static boolean isRegular(final long[] momentsNs) {
         double x = 0;
