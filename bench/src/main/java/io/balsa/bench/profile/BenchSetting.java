@@ -16,15 +16,15 @@ public enum BenchSetting {
     /** How long the idle machine is checked for late wake-ups of threads. */
     HICCUP_SECONDS("hiccup.seconds", Kind.SECONDS, "3"),
     /**
-     * Length of the warm-up before the first measurement. The warm-up uses the highest number of outstanding commands, so that the hot code
-     * gets compiled.
+     * Length of the warm-up before the first measurement. The warm-up uses the highest number of outstanding commands of all loads, so that
+     * the hot code gets compiled.
      */
     WARMUP_SECONDS("warmup.seconds", Kind.SECONDS, "12"),
     /** Bytes of each command, key and headers included. */
     COMMAND_BYTES("command.bytes", Kind.COUNT, "256"),
     /** Number of different keys that commands write. */
     KEYS("keys", Kind.COUNT, "10000"),
-    /** Length of an interval of the histogram log. */
+    /** Length of the time interval that one histogram in the latency log covers. */
     INTERVAL_MS("interval.ms", Kind.COUNT, "250"),
     /** Numbers of outstanding commands. The run measures one closed loop for each number. */
     CLOSED_OUTSTANDING("closed.outstanding", Kind.COUNTS, "1,16,256"),
@@ -39,24 +39,27 @@ public enum BenchSetting {
     /** Measured part of each open loop. */
     OPEN_SECONDS("open.seconds", Kind.SECONDS, "8"),
     /**
-     * How often the leader records the times of a command's stages during a load. For example, 4 means every fourth command. 0 turns
+     * How often the leader records the time that a command spends in each stage. For example, 4 means every fourth command. 0 turns
      * recording off.
      */
     STAGES_EVERY("stages.every", Kind.NUMBER, "4"),
-    /** How the commands of an open loop are spread over time: evenly, or as independent users would send them. */
+    /** How the commands of an open loop are spread over time: evenly, or at random, as independent users would send them. */
     OPEN_ARRIVALS("open.arrivals", Kind.ARRIVALS, "constant"),
     /** Seed of the gaps between poisson arrivals. The same seed gives the same gaps. */
     OPEN_SEED("open.seed", Kind.NUMBER, "1"),
-    /** The percentile of the response time that the search for the knee checks. The knee is the highest rate that meets a latency objective. */
+    /**
+     * The percentile of the response time that must meet the latency objective. The run searches for the knee, which is the highest rate
+     * that meets this objective.
+     */
     KNEE_PERCENTILE("knee.percentile", Kind.PERCENTILE, "99"),
     /**
      * Highest allowed value of the response time at the percentile {@code knee.percentile}, in milliseconds. 0 or an empty value turns the
-     * search off.
+     * search for the knee off.
      */
     KNEE_OBJECTIVE_MS("knee.objective.ms", Kind.OBJECTIVE, "0"),
-    /** First rate of the search, per second. */
+    /** First rate of the search for the knee, in commands per second. */
     KNEE_FROM("knee.from", Kind.COUNT, "1000"),
-    /** Measured part of each step of the search. */
+    /** Measured duration of each rate in the search for the knee. */
     KNEE_SECONDS("knee.seconds", Kind.SECONDS, "5"),
     /** Where the nodes run: each in its own process, or all in this JVM. */
     CLUSTER_FORM("cluster.form", Kind.FORM, "processes"),
@@ -73,11 +76,11 @@ public enum BenchSetting {
             "jmh.include",
             Kind.PATTERN,
             "CodecBenchmark|LogAppendBenchmark.append|ProposeCommitBenchmark|QuorumBenchmark.committedIndex"),
-    /** Fixed values for parameters of the benchmarks. Parameters that are not listed take all their values. */
+    /** Fixed values for parameters of the benchmarks. A parameter that is not listed runs with all values that the benchmark declares. */
     JMH_PARAMETERS("jmh.parameters", Kind.LISTS, "size=3; payloadBytes=256; payloadLength=256"),
     /**
-     * Whether a benchmark that allocates fails the run. Before such a benchmark fails, it is measured again several times. Then it runs
-     * under a profiler.
+     * Whether a benchmark that allocates fails the run. Such a benchmark is first measured again several times. If it still allocates, it
+     * also runs under a profiler, which shows where it allocates.
      */
     JMH_GATE("jmh.gate", Kind.FLAG, "false"),
     /** JVMs started per benchmark. */
@@ -100,11 +103,14 @@ public enum BenchSetting {
                     + "ReplicatedEntryBenchmark.entry{shape=3x256Bx16};"
                     + "TransportBenchmark.roundTrip{carrier=TCP, payloadBytes=1024, batch=16};"
                     + "WholeClusterBenchmark.commit{size=3, payloadBytes=256, batch=16}@sample"),
-    /** Unmeasured iterations in each fork of a comparison. Until the JIT compiler has finished, the measured times depend on its progress. */
+    /**
+     * Unmeasured iterations in each fork (benchmark JVM) of a comparison. They give the JIT compiler time to finish, so that its progress
+     * does not affect the measured times.
+     */
     COMPARE_WARMUP_ITERATIONS("compare.warmup.iterations", Kind.COUNT, "14"),
     /**
-     * Regular expression for the benchmarks that get four times as many unmeasured iterations; empty for none. By default, these are the
-     * benchmarks of complete nodes: the JIT compiler needs about four seconds for their code.
+     * Regular expression for the benchmarks that get four times the normal number of unmeasured iterations; empty for none. By default,
+     * these are the benchmarks of complete nodes: the JIT compiler needs about four seconds for their code.
      */
     COMPARE_WARMUP_LONG(
             "compare.warmup.long", Kind.PATTERN, "^(WholeCluster|ReadMode|Submit|DurableRequest|Event)Benchmark"),
@@ -117,7 +123,7 @@ public enum BenchSetting {
      * six of each build.
      */
     COMPARE_MINUTES("compare.minutes", Kind.MINUTES, "10"),
-    /** Slowdown that still passes, in percent. */
+    /** Largest slowdown that a comparison still accepts, in percent. */
     COMPARE_MARGIN("compare.margin", Kind.PERCENTILE, "5"),
     /** Forks per benchmark, both for saving a baseline and for comparing with its saved results. */
     BASELINE_FORKS("baseline.forks", Kind.COUNT, "15");

@@ -57,7 +57,7 @@ public final class BenchSettings {
         return new LinkedHashMap<>(values);
     }
 
-    /** Returns the effective values of all keys that start with this word. */
+    /** Returns the effective values of all keys that start with the given word and a dot. */
     public Map<String, String> of(final String part) {
         final Map<String, String> own = values();
         own.keySet().removeIf(key -> !key.startsWith(part + "."));

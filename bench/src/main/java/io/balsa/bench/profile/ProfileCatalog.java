@@ -63,7 +63,7 @@ public final class ProfileCatalog {
 
     /**
      * Checks that no load has more outstanding commands than a node accepts from one client. The extra commands would wait, so the run
-     * would really measure a smaller load.
+     * would really measure a smaller load than requested.
      */
     private static void checkWindow(final Profile profile) throws ProfileException {
         final String key = NodeSetting.SESSION_WINDOW.key();
