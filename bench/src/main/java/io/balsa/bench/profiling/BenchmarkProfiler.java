@@ -21,7 +21,10 @@ public final class BenchmarkProfiler {
     private static final int ITERATION_MS = 500;
     private static final double MS_PER_SECOND = 1e3;
 
-    /** Class that JMH generates around a benchmark. Its callers are the same for all benchmarks. */
+    /**
+     * Part of the name of the class that JMH generates to call a benchmark. The frames that call this class are the same for all
+     * benchmarks, so they are removed from the stacks.
+     */
     private static final String HARNESS = "_jmhTest.";
 
     private static final String BALSA = "io/balsa/";
@@ -63,7 +66,7 @@ public final class BenchmarkProfiler {
 
     /**
      * Runs a fork and returns the samples of its measured iterations. Frames that only start the benchmark are left out. For wall-clock
-     * time, threads that never run Balsa are left out too.
+     * time, threads that never run Balsa's code are left out too.
      *
      * @throws IOException if no profiler exists for this system, if the fork fails, or if a file cannot be written
      */

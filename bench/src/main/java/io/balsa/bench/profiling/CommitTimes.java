@@ -7,7 +7,7 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records when each command is sent and answered. This port forwards the commands to another port.
+ * Records when each command is sent and answered. This class forwards the commands to another {@code CommandPort}.
  *
  * <p>Threading: see {@link CommandPort}. Other threads may read the times after the load.
  */
@@ -19,7 +19,7 @@ public final class CommitTimes implements CommandPort, CommandPort.AnswerHandler
     private final CommandPort port;
     private final NanoClock clock;
     private AnswerHandler load = (tag, failure) -> {};
-    /** Times by tag. Tags increase by one from 0. */
+    /** Send and answer times, indexed by the command's tag. Tags increase by one from 0. */
     private long[] sentNs = new long[FIRST_CAPACITY];
 
     private long[] answeredNs = new long[FIRST_CAPACITY];

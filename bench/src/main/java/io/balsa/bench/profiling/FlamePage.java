@@ -12,7 +12,10 @@ import one.convert.FlameGraph;
 /** Draws stacks as a flame graph with the profiler's own library. The page works without a network. */
 public final class FlamePage {
     private static final String PAGE = ".html";
-    /** An empty line at the end of the title. The library draws its buttons over the title's last line. */
+    /**
+     * An empty line at the end of the title. The profiler's library draws its buttons over the title's last line, and would otherwise hide
+     * text.
+     */
     private static final String ROOM_FOR_BUTTONS = "<br>&nbsp;";
 
     private FlamePage() {}
@@ -52,7 +55,7 @@ public final class FlamePage {
         }
     }
 
-    /** Returns the number of samples as text. */
+    /** Returns the total weight of the samples, with its unit, as text. */
     static String amount(final Stacks stacks, final ProfileEvent event) {
         return String.format(Locale.ROOT, "%,d %s", stacks.total(), event.unit());
     }

@@ -22,7 +22,8 @@ public final class LoadFlames {
      *
      * @param directory existing directory for the pages
      * @param load description of the load
-     * @param percentile percentile of the latency that a commit must exceed, above 0 and below 100; {@code null} for the whole time
+     * @param percentile percentile of the latency that a commit must exceed to count as slow, above 0 and below 100; {@code null} to use
+     *     all samples
      */
     public LoadFlames(
             final Environment environment, final Path directory, final String load, final @Nullable Double percentile) {

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
 
 /**
- * Runs a load on a cluster of three processes, and records its leader and one follower with an attached profiler.
+ * Runs a load on a cluster of three processes, and attaches a profiler to its leader and to one follower.
  *
  * <p>Threading: one owner. {@link #close} or the end of this process stops the nodes.
  */
@@ -58,7 +58,7 @@ public final class LoadProfiler implements AutoCloseable {
         arguments.addAll(Profiler.JVM_FLAGS);
         final ProcessCluster cluster = ProcessCluster.create(
                 place, logs, new NodeProfile(arguments, profile.nodes().nodeProperties()));
-        // After Ctrl-C, the hook stops the nodes and deletes their data. A second close does nothing.
+        // After Ctrl-C, this shutdown hook stops the nodes and deletes their data. Closing the cluster twice is safe.
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "bench-cluster-shutdown"));
         try {
             cluster.start();
@@ -83,10 +83,10 @@ public final class LoadProfiler implements AutoCloseable {
     }
 
     /**
-     * Records the leader and one follower under load.
+     * Profiles the leader and one follower under load.
      *
      * @param directory existing directory for the recordings
-     * @return the leader first
+     * @return the samples of both nodes, the leader's first
      * @throws IOException if a node cannot be profiled, if the leader changes, or if the load fails
      */
     public List<NodeSamples> record(final ProfileEvent event, final double seconds, final Path directory)

@@ -13,7 +13,9 @@ import java.nio.file.Path;
  * @param commits send and answer times of each command
  */
 public record NodeSamples(String role, int nodeId, ProfileEvent event, Path recording, CommitTimes commits) {
-    /** The agents run all stages of a node. Other threads only wait for the node to end. */
+    /**
+     * A frame that identifies an agent thread. The agent threads do all the work of a node. Other threads only wait for the node to end.
+     */
     private static final String AGENT = "org/agrona/concurrent/AgentRunner.";
 
     /**

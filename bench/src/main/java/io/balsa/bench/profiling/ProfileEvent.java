@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 public enum ProfileEvent {
     /** Processor time. */
     CPU("every 1 ms on a processor", "samples", List.of("interval=1000000")),
-    /** Wall-clock time, including waits. Equal samples are not combined, because a combined sample would have only one time stamp. */
+    /**
+     * Wall-clock time, including waits. The profiler is told not to combine equal samples. Finding the samples of slow commits needs a time
+     * stamp for each sample.
+     */
     WALL("at most every 1 ms of each thread", "samples", List.of("interval=1000000", "nobatch")),
     /** Allocated bytes on the heap. */
     ALLOC("every 16 KiB", "bytes", List.of("alloc=16384")),
@@ -55,7 +58,7 @@ public enum ProfileEvent {
         return interval;
     }
 
-    /** Returns the unit of a stack's weight. */
+    /** Returns the unit in which the samples of a stack are added up, such as bytes. */
     public String unit() {
         return unit;
     }

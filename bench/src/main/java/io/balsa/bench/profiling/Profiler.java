@@ -8,7 +8,10 @@ import one.profiler.AsyncProfilerLoader;
 
 /** Starts and stops async-profiler on this system. */
 final class Profiler {
-    /** JVM flags for exact samples. Without them, a sample in compiled code is assigned to the nearest safepoint. */
+    /**
+     * JVM flags for exact samples. Without them, the profiler attributes a sample in compiled code to the nearest safepoint, and not to its
+     * true position.
+     */
     static final List<String> JVM_FLAGS = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:+DebugNonSafepoints");
 
     private Profiler() {}

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Combines two profiles into one tree of frames. Each frame has its share of both profiles.
+ * Combines two profiles into one tree of frames. Each frame stores its share of the samples in profile A and in profile B.
  *
- * <p>The tree uses shares and not numbers of samples, because one profile may have run longer. So the sum of all changes is 0: if one frame
- * loses a share, others gain it. A frame that is missing in one profile has a share of 0 there.
+ * <p>The tree uses shares and not numbers of samples, because one profile may cover more time than the other. So the sum of all changes is
+ * 0: if the share of one frame falls, the shares of other frames rise. A frame that is missing in one profile has a share of 0 there.
  *
  * @param name name of the frame in the profiler's format, without the suffix that says how the code was compiled
  * @param shareA share of A's samples that are in this frame or its callees, 0 to 1
@@ -21,12 +21,12 @@ import java.util.TreeMap;
  */
 public record StackDiff(
         String name, double shareA, double shareB, double selfA, double selfB, List<StackDiff> children) {
-    /** Smallest visible share. If a frame has a smaller share in both profiles, it is too narrow to draw. */
+    /** Smallest visible share. If a frame's share is below this value in both profiles, the frame is too narrow to draw. */
     private static final double LEAST_SHARE = 0.0005;
 
     /**
-     * Suffixes such as {@code _[j]} and {@code _[i]}. They are ignored, because it is partly random whether a JVM interprets, compiles or
-     * inlines a frame.
+     * Suffixes of frame names that say how the code was compiled, such as {@code _[j]} and {@code _[i]}. They are ignored, because it is
+     * partly random whether a JVM interprets, compiles or inlines a frame.
      */
     private static final String KIND = "_\\[[0-9a-z]]$";
 
@@ -63,8 +63,8 @@ public record StackDiff(
     }
 
     /**
-     * Returns each method's own share of the samples, without its callees. The method with the largest change comes first. The list has a
-     * limited length and leaves out methods without a change.
+     * Returns each method's own share of the samples, without its callees. The method with the largest change comes first. The list has at
+     * most {@code limit} elements, and leaves out methods whose share hardly changed.
      */
     public List<Change> changes(final int limit) {
         final Map<String, Change> byName = new TreeMap<>();
