@@ -13,7 +13,10 @@ import java.util.Objects;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** Draws the kills of leaders: the recovery time of each kill, and the acknowledgements per second around some of them. */
+/**
+ * Draws charts of the failovers. They show the recovery time after each kill of a leader, and the acknowledgements per second around some
+ * kills.
+ */
 final class FailoverCharts {
     private static final double MS_PER_SECOND = 1e3;
     /** With this many kills or more, one chart shows the recovery times of all kills. */

@@ -64,7 +64,7 @@ public final class HtmlReport {
         parts.put("stages", section(StageTables.summary(run, stages), "stage times", unmeasured));
         parts.put("stageLatencies", details(StageTables.latencies(stages)));
         parts.put("knee", section(tables.knee(), "the knee", unmeasured));
-        // An empty list of events is a good result, not a missing measurement.
+        // A run without events is a good result. So do not list an empty table of events as "not measured".
         parts.put("events", tables.events().rows().isEmpty() ? "" : section(tables.events()));
         parts.put("failovers", section(tables.failovers(), "failovers", unmeasured));
         parts.put("benchmarks", section(tables.benchmarks(), "benchmarks", unmeasured));

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 /**
  * Compares a run with the previous run of the same profile, machine and JVM.
  *
- * <p>Two runs at different times also differ because the speed of the machine changes. So a difference is reported only if it is at least
- * 10%, and larger than the variation within each run. To judge a code change, use a comparison that runs both builds in turns.
+ * <p>Even two runs of the same code differ, because the speed of the machine changes over time. So a difference is reported only if it is
+ * at least 10%, and larger than the variation within each run. To judge a code change, use a comparison that runs both builds in turns.
  */
 final class LastRun {
     private static final double LEAST_DIFFERENCE = 0.1;
@@ -43,7 +43,7 @@ final class LastRun {
     }
 
     /**
-     * Searches for the previous run in the same directory.
+     * Searches for the previous run in the parent directory of the given run.
      *
      * @throws IOException if this run cannot be read
      */
@@ -60,7 +60,7 @@ final class LastRun {
                     return new LastRun(now, RunFigures.of(other, candidate));
                 }
             } catch (final IOException e) {
-                // This run is damaged or has another version. Use the one before it.
+                // This candidate is damaged or has another format version. Try the next older run.
                 continue;
             }
         }
@@ -87,8 +87,8 @@ final class LastRun {
     }
 
     /**
-     * Describes how a figure compares with the same figure of the last run. The result is empty if one of the two runs does not have the
-     * figure.
+     * Describes how a figure compares with the same figure of the previous run. The result is empty if one of the two runs does not have
+     * the figure.
      */
     Optional<String> words(final String metric) {
         final Figure figure = now.get(metric);

@@ -156,7 +156,7 @@ final class RunCharts {
                 .toList();
     }
 
-    /** Returns the middle of each interval, counted from the start of the first. */
+    /** Returns the middle of each interval, in seconds since the start of the first interval. */
     static List<Double> secondsOf(final List<Histogram> intervals) {
         final List<Double> seconds = new ArrayList<>();
         for (final Histogram interval : intervals) {
@@ -170,7 +170,10 @@ final class RunCharts {
         return histogram.getValueAtPercentile(percentile) / NS_PER_MS;
     }
 
-    /** Returns the limit to draw. Returns null if the nodes may have run on other machines, because the limit applies only to this machine. */
+    /**
+     * Returns the limit to draw, which is the time that the hardware alone needs for a commit. Returns null if the nodes may have run on
+     * other machines, because the limit applies only to this machine.
+     */
     private @Nullable Double limitMs() {
         return run.cluster().form() == ClusterForm.ADDRESSES
                 ? null

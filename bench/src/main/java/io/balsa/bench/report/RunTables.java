@@ -36,7 +36,7 @@ final class RunTables {
         this.environment = environment;
     }
 
-    /** Results of each machine probe, with the limit derived from it. */
+    /** Results of each machine probe, with the time that the hardware alone needs for a commit. */
     Table machine() {
         final Table table = new Table(
                 "Machine: medians, ms",
@@ -205,7 +205,7 @@ final class RunTables {
                 .sum();
     }
 
-    /** The rates that were tried to find the highest rate that meets an objective. */
+    /** The rates that were tried to find the highest rate that meets the latency objective. */
     Table knee() {
         final KneeRecord knee = run.knee();
         if (knee == null) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** The most important figures of a run, each compared with the last run. */
+/** The most important figures of a run, each compared with the previous run. */
 final class RunTiles {
     private final RunRecord run;
     private final LastRun last;
@@ -121,8 +121,8 @@ final class RunTiles {
     }
 
     /**
-     * Adds the tile for allocation. JMH itself allocates a little in each iteration. With long operations, this gives many bytes per
-     * operation, although the benchmark allocates nothing.
+     * Adds the tile for allocation. JMH itself allocates a little in each iteration. If an iteration has few operations, that is many bytes
+     * per operation, even if the benchmark allocates nothing. The tile shows 0 in that case.
      */
     private void allocation() {
         final List<MicroRecord> steady = run.benchmarks().stream()

@@ -15,7 +15,7 @@ import java.util.Locale;
 final class StageBars {
     private StageBars() {}
 
-    /** A bar for commands with a similar total time. */
+    /** A group of commands with a similar total time, drawn as one bar. The bounds are percentiles of the total time. */
     private record Band(String name, List<Double> bounds) {}
 
     private static final List<Band> WATERFALL =
@@ -107,7 +107,7 @@ final class StageBars {
         return group.partsNs().get(0);
     }
 
-    /** Returns the end of the bar for the leader's sync. The sync may take longer than the command. */
+    /** Returns the end of the bar for the leader's sync. The sync may take longer than all stages of the command together. */
     private static double endOfBeside(final StageRecord load, final StageRecord.Group group) {
         double endNs = 0;
         for (int i = 0; i < load.parts().size(); i++) {

@@ -40,7 +40,7 @@ final class StageTables {
 
     /**
      * Returns the time outside the leader. This time is the client's mean latency minus the mean time on the leader. So it is known only
-     * for all commands together, and not for a group of them.
+     * for all commands together, and not for a group such as the slowest 1%.
      */
     private static String outside(final RunRecord run, final StageRecord stages) {
         for (final LoadRecord load : run.loads()) {

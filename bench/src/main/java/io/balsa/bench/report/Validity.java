@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * Describes whether the results of a run can be used.
  *
  * @param defects reasons why the run is not valid
- * @param remarks reasons why the machine distorted some results
+ * @param remarks ways in which the machine distorted some results
  */
 record Validity(List<String> defects, List<String> remarks) {
     static Validity of(final RunRecord run) {

@@ -2,7 +2,7 @@ package io.balsa.bench.report.election;
 
 import java.util.List;
 
-/** Explanations of the differences from the published curves. */
+/** Texts that explain why the simulated election times differ from the published curves. */
 final class ElectionNotes {
     static final List<String> ALL = List.of(
             "A candidate writes its own vote to disk before it requests votes. Otherwise it could campaign twice in"

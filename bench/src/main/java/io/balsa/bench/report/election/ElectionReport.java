@@ -114,7 +114,8 @@ public final class ElectionReport {
                 final String name = lines.get(i).name();
                 final ElectionTimes times = curves.line(name);
                 if (times != null) {
-                    // A line has the same colour in all graphs, even if a source published fewer lines.
+                    // A range of timeouts has the same colour in all graphs, even if a source published only some of
+                    // the ranges.
                     series.add(new Chart.Series(name + " ms", percents(times, x), "--s" + i));
                 }
             }

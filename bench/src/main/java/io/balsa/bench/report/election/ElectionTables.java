@@ -26,7 +26,7 @@ public final class ElectionTables {
         this.record = record;
     }
 
-    /** Returns the values that the paper's text names, and the corresponding values of every curve. */
+    /** Returns a table of the numbers that the text of the Raft paper states, next to the corresponding numbers of every source. */
     public Table keyFigures() {
         final List<String> columns = new ArrayList<>(List.of("<figure", "the paper says"));
         record.curves().forEach(curves -> columns.add(curves.name()));
@@ -56,7 +56,7 @@ public final class ElectionTables {
         table.row(cells.toArray(new String[0]));
     }
 
-    /** The median and the longest election of every line. */
+    /** The median and the longest election for every range of timeouts. */
     public Table lines() {
         final List<String> columns = new ArrayList<>(List.of("<timeouts, ms"));
         record.curves().forEach(curves -> columns.add(curves.name()));

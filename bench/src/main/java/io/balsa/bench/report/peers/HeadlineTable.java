@@ -64,7 +64,7 @@ public final class HeadlineTable {
         return run.plan().durable() ? "--mode durable" : "--mode memory";
     }
 
-    /** Returns the conditions that apply to all figures. */
+    /** Describes the setup that all figures share, such as the number of nodes. */
     static String setup(final PeersPlan plan) {
         final List<Integer> sizes = sizes(plan);
         return plan.nodes() + " nodes, " + (plan.clients() == 1 ? "" : plan.clients() + " clients, ")

@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Describes the machine of a run, because the machine affects which system is faster. Systems that poll suffer most if processor time is
- * scarce.
+ * Describes the machine of a run, because the machine affects which system is faster. If processor time is scarce, systems that poll slow
+ * down more than other systems.
  */
 final class MachineFacts {
     private static final double PERCENT = 100;
     private static final double NS_PER_MS = 1e6;
 
-    /** Below this share, the effect of the host or of other programs is small. */
+    /** If the host or other programs take less than this share of the processor time, their effect counts as small. */
     private static final double LITTLE = 0.02;
 
     private MachineFacts() {}
 
-    /** Returns the facts as the end of a sentence. */
+    /** Returns the facts as text with which the caller can end a sentence. */
     static String sentence(final PeersRecord run, final Environment environment) {
         return "%s, %d cores, %s%s; %s."
                 .formatted(

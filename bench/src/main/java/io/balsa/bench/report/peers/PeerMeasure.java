@@ -31,7 +31,7 @@ enum PeerMeasure {
 
     /**
      * Returns the figures that are meaningful for a load. Throughput is left out for an open loop, which has a fixed rate. Throughput is
-     * also left out for a load with one outstanding command, because it follows from the latency there.
+     * also left out for a load with one outstanding command, because it is then just the inverse of the latency.
      */
     static List<PeerMeasure> of(final PeerLoad load) {
         if (load.store() != null) {
@@ -56,12 +56,12 @@ enum PeerMeasure {
         };
     }
 
-    /** Returns whether the machine has reported this figure. */
+    /** Returns whether the results contain this figure. Only the memory usage can be missing. */
     boolean isKnown(final LoadFigures figures) {
         return this != MEMORY || figures.nodeBytes() > 0;
     }
 
-    /** Returns the value for a load that has latencies. */
+    /** Returns the value of this figure from the results of a load. */
     double value(final LoadFigures figures, final LatencySummary latency) {
         return switch (this) {
             case RATE -> figures.commandsPerSecond();

@@ -6,8 +6,8 @@ import io.balsa.compare.report.comparison.Words;
 import io.balsa.compare.verdict.Estimate;
 
 /**
- * Draws changes of costs on a common axis. Behind each change, a band shows the range of the noise. A change is better if it is further
- * left.
+ * Draws the effects of settings on a common axis. An effect is a change of the cost, so further left is better. Behind each effect, a
+ * shaded band shows the range of the noise.
  */
 final class EffectStrip {
     private static final int ROW = 22;

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Plots one figure of all candidates against another figure. A line connects the candidates that no other candidate beats in both figures.
- * A candidate has a filled mark if no other candidate beats it in all three figures. The profile and the winner have labels.
+ * A candidate has a filled mark if no other candidate beats it in all three figures (throughput, p99.9 and processor time). The unchanged
+ * profile and the winner have labels.
  */
 final class ParetoPlot {
     private static final int HEIGHT = 260;
@@ -36,7 +37,7 @@ final class ParetoPlot {
     /**
      * Creates a plot.
      *
-     * @param profile name of the candidate that is the profile
+     * @param profile name of the candidate that is the unchanged profile
      * @param winner name of the winner; null if there is none
      */
     ParetoPlot(final Points points, final String profile, final @Nullable String winner, final Axis x, final Axis y) {

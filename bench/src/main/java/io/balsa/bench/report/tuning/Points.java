@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * The points in the plots, each with three figures. The points come from the three phases of a search: screen, race and confirmation. A
- * candidate of the race or the confirmation is one point, with the medians of its trials. Each trial of the screen is a point of its own.
+ * The points in the plots, each with three figures: throughput, p99.9 and processor time. The points come from the three phases of a
+ * search, which the package {@code io.balsa.bench.tune} describes: screen, race and confirmation. A candidate of the race or the
+ * confirmation is one point, with the medians of its trials. Each trial of the screen is a point of its own.
  *
  * @param screen trials of the screen
  * @param candidates the candidates; the first one is the unchanged profile
@@ -23,7 +24,7 @@ import org.apache.commons.statistics.descriptive.Median;
 record Points(List<Point> screen, List<Point> candidates) {
     private static final double NS_PER_MS = 1e6;
 
-    /** A figure as an axis. */
+    /** A figure that an axis of a plot shows. */
     enum Axis {
         THROUGHPUT("commands/s, more is better", -1),
         TAIL("p99.9 in ms, less is better", 1),
@@ -49,7 +50,7 @@ record Points(List<Point> screen, List<Point> candidates) {
             };
         }
 
-        /** Returns the value with its sign changed if necessary, so that less is better. */
+        /** Returns the point's value on this axis. The value is negated if necessary, so that less is always better. */
         double cost(final Point point) {
             return sign * of(point);
         }
@@ -59,9 +60,9 @@ record Points(List<Point> screen, List<Point> candidates) {
      * A point.
      *
      * @param name name of the candidate or trial
-     * @param words name and changes
+     * @param words the name and the changed settings, as text
      * @param trials number of its trials
-     * @param front whether no other candidate is at least as good in all figures and better in one
+     * @param front whether the point is on the Pareto front: no other candidate is better in one figure and at least as good in the others
      */
     record Point(
             String name,
@@ -86,7 +87,7 @@ record Points(List<Point> screen, List<Point> candidates) {
             if (figures != null && trial.phase() == Phase.SCREEN) {
                 screen.add(point(trial.candidate(), List.of(trial)));
             } else if (figures != null) {
-                // In the confirmation, the profile also runs under a second name.
+                // The confirmation also runs the unchanged profile under a second name. Put both into one point.
                 final String name = trial.changes().isEmpty() ? tuning.from() : trial.candidate();
                 byCandidate.computeIfAbsent(name, key -> new ArrayList<>()).add(trial);
             }

@@ -3,7 +3,7 @@ package io.balsa.bench.report.tuning;
 import io.balsa.bench.tune.TuningRecord;
 import io.balsa.compare.report.TextTables;
 
-/** Renders a search as text for a terminal: first the tables, and then advice on what to do next. */
+/** Renders a search for better settings as text for a terminal: first the tables, and then advice on what to do next. */
 public final class TuningConsole {
     private TuningConsole() {}
 

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/** Writes a search as one HTML page that works without a network. */
+/** Writes a search for better settings as one HTML page that works without a network. */
 public final class TuningPage {
     private final TuningRecord tuning;
     private final List<TrialRecord> trials;

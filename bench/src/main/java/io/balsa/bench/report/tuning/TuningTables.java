@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The tables of a search. */
+/** The tables of a search for better settings. */
 final class TuningTables {
     private final TuningRecord tuning;
 
@@ -48,7 +48,7 @@ final class TuningTables {
         return metric.change(estimate.low()) + " to " + metric.change(estimate.high());
     }
 
-    /** Returns the table of the race: the combinations of changes, in the order in which they were created. */
+    /** Returns the table of the second phase, the race: the combinations of changes, in the order in which they were created. */
     Table race() {
         final Table table =
                 new Table("Race, against " + tuning.from(), "<candidate", "rounds", "cost", "<changes", "<end");
@@ -70,7 +70,7 @@ final class TuningTables {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Returns the table of the screen: the effect of each change, the best change first. */
+    /** Returns the table of the first phase, the screen: the effect of each change, the best change first. */
     Table factors() {
         final Table table = new Table(
                 "Screen: effect of each change, noise " + Percent.around(tuning.screenMargin()),
