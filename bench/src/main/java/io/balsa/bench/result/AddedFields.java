@@ -7,13 +7,13 @@ import io.balsa.bench.cluster.ClusterForm;
 import java.util.List;
 
 /**
- * Default values for fields that were added to {@code run.json} later, and that the file of an older run therefore lacks. Fields that every
- * version writes have no default. A file without such a field is damaged.
+ * Default values for fields that older versions did not write to {@code run.json}. Fields that every version writes have no default. If one
+ * of those is missing, the file is damaged.
  */
 final class AddedFields {
     private static final int NODES = 3;
 
-    /** Start of the text that marks a regression in old runs, which have no field {@code regressions}. */
+    /** Older runs have no field {@code regressions}. In those runs, a problem whose text starts like this is a regression. */
     private static final String ALLOCATES = "a benchmark of the commit path allocates";
 
     private AddedFields() {}

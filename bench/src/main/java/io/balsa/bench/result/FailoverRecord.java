@@ -31,7 +31,7 @@ public record FailoverRecord(
         long unknown,
         @Nullable String failure,
         String hlog) {
-    /** Returns the tag of a round's histograms. */
+    /** Returns the tag that identifies a round's histograms in the {@code .hlog} file. */
     public static String tag(final int round) {
         return "failover-" + round;
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The search for the knee. The knee is the highest rate at which a percentile of the response time meets an objective.
+ * The search for the knee. The knee is the highest rate at which a percentile of the response time meets a latency objective.
  *
  * @param percentile the percentile, above 0 and below 100
  * @param objectiveNs highest allowed value of the percentile

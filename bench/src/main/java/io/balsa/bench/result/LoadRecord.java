@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param warmupSeconds length of the load before the measured part
  * @param measuredSeconds length of the measured part
  * @param startSeconds start of the measured part, since the start of the run
- * @param probe name of the machine probe nearest in time; the latencies are compared with that probe's limit (the hardware's own time for a
- *     commit)
+ * @param probe name of the machine probe nearest in time; the latencies are compared with that probe's limit, the time that the hardware
+ *     alone needs for a commit
  * @param failure why there are no numbers, or null
  * @param numbers the results; null if the load failed
  * @param events events on the nodes during the measured part, in order of time
@@ -61,7 +61,8 @@ public record LoadRecord(
      * @param limitMultipleP50 median response time divided by the limit of the nearest machine probe; null if the nodes ran on other
      *     machines
      * @param limitMultipleP99 99th percentile of the response time divided by the same limit, or null
-     * @param refusedShare share of the machine's processor time that its host or a quota withheld during the load, 0 to 1; null if unknown
+     * @param refusedShare share of the machine's processor time that its hypervisor or a CPU quota withheld during the load, 0 to 1; null
+     *     if unknown
      * @param othersShare share of the machine's processor time that other programs used, 0 to 1; null if unknown
      * @param cpuMicrosPerCommand CPU time of all nodes for one command
      * @param allocatedBytesPerCommand heap allocated by the leader's agent threads for one command

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param cpuNsPerOp processor time of one operation, without the time of the JIT compiler. This value and the following values are null if
  *     the system does not report them.
  * @param cpuPressure share of the time during which at least one task on the machine waited for a processor, 0 to 1
- * @param ioPressure the same for the disk
+ * @param ioPressure share of the time during which at least one task waited for the disk, 0 to 1
  * @param steal share of the machine's processor time that its host gave to other machines, 0 to 1
  */
 public record MicroRecord(

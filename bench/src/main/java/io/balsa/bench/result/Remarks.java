@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Remarks {
     /**
-     * Largest acceptable share of processor time that the host withholds. Above this share, the highest latencies mainly show waits for a
-     * processor.
+     * Largest acceptable share of processor time that the hypervisor or a CPU quota withholds from this machine. Above this share, the
+     * highest latencies mainly show waits for a processor.
      */
     private static final double MOST_REFUSED = 0.02;
 
@@ -35,7 +35,7 @@ public final class Remarks {
         return atMost(load.refusedShare(), MOST_REFUSED) && atMost(load.othersShare(), MOST_OTHERS);
     }
 
-    /** Returns whether a benchmark's score is stable and the host withheld almost no processor time. */
+    /** Returns whether a benchmark's score is stable and the hypervisor withheld almost no processor time. */
     public static boolean isQuiet(final MicroRecord benchmark) {
         return isSettled(benchmark) && atMost(benchmark.steal(), MOST_REFUSED);
     }
@@ -81,8 +81,8 @@ public final class Remarks {
     }
 
     /**
-     * Returns the remarks on a series of loads. A remark gives the number of disturbed loads, and not their names. The list is empty if the
-     * machine was quiet.
+     * Returns the remarks on a series of loads. A remark says how many loads were disturbed, but does not name them. The list is empty if
+     * the machine was quiet.
      */
     public static List<String> ofLoads(final List<Disturbance> loads) {
         final List<String> remarks = new ArrayList<>();

@@ -38,7 +38,7 @@ public record StageRecord(
      * @param toPercent percentile at which the group ends, exclusive
      * @param commands number of commands in the group
      * @param totalNs mean total time
-     * @param partsNs mean of each part, in the order of the parts
+     * @param partsNs mean time in each stage, in the order of {@code parts}
      */
     public record Group(double fromPercent, double toPercent, int commands, double totalNs, List<Double> partsNs) {
         private boolean hasBounds(final List<Double> bounds) {
