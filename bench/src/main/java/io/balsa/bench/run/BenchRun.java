@@ -45,7 +45,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures everything that a profile asks for. The order matters. The machine is measured first, while it is idle. Next, the run sends the
+ * Measures everything that a profile asks for, in a fixed order. The machine is measured first, while it is idle. Next, the run sends the
  * loads to a warm cluster, and then kills its leader. The benchmarks run last, when the cluster no longer uses the cores.
  *
  * <p>If one part fails, the run records a problem and continues with the parts that are still possible. The results so far are saved after
@@ -153,7 +153,7 @@ public final class BenchRun {
     }
 
     /**
-     * Saves the results so far, unless Ctrl-C is ending this process. Ctrl-C makes the running load fail. That failure must not overwrite
+     * Saves the results so far, unless Ctrl-C is ending this process. Ctrl-C makes the current load fail. That failure must not overwrite
      * the results that were saved earlier.
      */
     private void saveUnfinished() throws IOException {
@@ -338,7 +338,7 @@ public final class BenchRun {
                         .failures());
             }
         } catch (final IOException | RuntimeException e) {
-            // A failure here must not discard the earlier results.
+            // Record the failure and do not throw, so that the results of the loads are still saved.
             problems.add("benchmarks could not be run: cause=" + e.getMessage());
         }
     }

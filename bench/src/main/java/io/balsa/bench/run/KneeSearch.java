@@ -3,15 +3,20 @@ package io.balsa.bench.run;
 import java.util.OptionalInt;
 
 /**
- * Finds the highest rate that the cluster sustains. The search doubles the rate until the cluster misses a rate. Then it runs a few steps
- * of a binary search between the highest sustained rate and the lowest missed rate. The binary search uses a logarithmic scale.
+ * Finds the highest rate that the cluster sustains. The search doubles the rate until the cluster misses a rate, which means that it cannot
+ * sustain that rate. Then it runs a few steps of a binary search between the highest sustained rate and the lowest missed rate. The binary
+ * search uses a logarithmic scale.
  *
- * <p>A rate counts as missed only after two failures in a row. On a shared machine, a single stall of the disk says nothing about the rate.
+ * <p>A rate counts as missed only after two failures in a row. On a shared machine, a single failure may come from a stall of the disk, and
+ * not from the rate.
  *
  * <p>Threading: one thread.
  */
 final class KneeSearch {
-    /** Number of steps of the binary search. After these steps, the result is exact to a factor of 2 to the power of 1/16, or 4.4 percent. */
+    /**
+     * Number of steps of the binary search. After these steps, the sustained rate and the missed rate differ by 4.4 percent (a factor of 2
+     * to the power of 1/16).
+     */
     private static final int HALVINGS = 4;
 
     /** Highest rate to try. A load generator with one thread cannot exceed it. */
@@ -38,7 +43,7 @@ final class KneeSearch {
         return done ? OptionalInt.empty() : OptionalInt.of(rate);
     }
 
-    /** Records the result of trying the rate. */
+    /** Records whether the cluster sustained the rate that {@code next()} returned. */
     void onTried(final boolean isKept) {
         if (isKept) {
             again = false;

@@ -12,12 +12,15 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs open loops at increasing rates. The aim is the knee: the highest rate at which a given percentile of the response time meets an
- * objective. A missed rate is expected here and does not make the run invalid.
+ * Runs open loops at increasing rates. The aim is the knee: the highest rate at which a given percentile of the response time meets a
+ * latency objective. The search is expected to reach rates that the cluster cannot sustain, so such a load does not make the run invalid.
  */
 final class KneeSweep {
     private static final double NS_PER_MS = 1e6;
-    /** Number of steps of a typical search, including the doublings, the binary search and the repeated rates. */
+    /**
+     * Number of steps of a typical search, including the steps that double the rate, the binary search, and the second tries of failed
+     * rates.
+     */
     private static final int USUAL_STEPS = 12;
 
     private final BenchSettings settings;

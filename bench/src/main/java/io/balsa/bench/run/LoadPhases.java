@@ -61,8 +61,8 @@ public final class LoadPhases implements AutoCloseable {
     private static final int OPEN_LOOP_OUTSTANDING = 1 << 16;
     private static final int RETAINED_BYTES = 64 << 20;
     /**
-     * Shortest time between two queries to the nodes, even if the histogram intervals are shorter. Queries must not become a load
-     * themselves.
+     * Shortest time between two queries to the nodes, even if the histogram intervals are shorter. More frequent queries would add
+     * noticeable load to the nodes.
      */
     private static final long MIN_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -183,7 +183,7 @@ public final class LoadPhases implements AutoCloseable {
             final LoadResult result = resultOf(spec, load);
             hiccupWatch.stop();
             final ClusterUsage used = usage(after).since(usage(before));
-            // The processor time of this JVM already includes the nodes that run in this JVM.
+            // If the nodes run in this JVM, ownNs already includes their processor time.
             final long measuredNs = watch.isOneProcess() ? ownNs : ownNs + used.cpuNs();
             return new MeasuredLoad(
                     spec,
@@ -287,7 +287,7 @@ public final class LoadPhases implements AutoCloseable {
         return TimeUnit.MILLISECONDS.toNanos(settings.integer(BenchSetting.INTERVAL_MS));
     }
 
-    /** Waits until a given time, and queries the nodes once per interval. */
+    /** Waits until a given time, and queries the nodes once per histogram interval. */
     private void awaitLooking(final long untilNs, final Future<?> load, final ClusterEvents events)
             throws InterruptedException {
         final long lookNs = Math.max(MIN_LOOK_NS, intervalNs());
@@ -304,7 +304,7 @@ public final class LoadPhases implements AutoCloseable {
         try {
             events.onLook(System.nanoTime(), watch.ask());
         } catch (final ClusterException e) {
-            // If a node is too busy to answer now, the next query covers the missed interval.
+            // A node may be too busy to answer. The next query then also finds the events of this interval.
             return;
         }
     }

@@ -16,14 +16,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of a load, before they are compared with the machine's limit.
+ * The results of a load, before they are compared with the limit, which is the time that the hardware alone needs for a commit.
  *
  * @param startSeconds start of the measured part, since the start of the run
  * @param hiccups how late sleeping threads of this JVM woke up in the measured part
  * @param disturbance processor time that the machine lost to its host or to other programs during the load; empty if the system does not
  *     report it
  * @param used resources that the cluster used in the measured part
- * @param completedMeanwhile number of commands answered between the two queries for the usage
+ * @param completedMeanwhile number of commands answered between the two status queries from which {@code used} is computed
  * @param events events on the nodes
  * @param stages time of the commands in each stage; null if the leader sampled too few of them
  */
@@ -82,7 +82,7 @@ public record MeasuredLoad(
                 limitNs == null ? null : response.p50Ns() / (double) limitNs,
                 limitNs == null ? null : response.p99Ns() / (double) limitNs,
                 disturbance.map(Disturbance::refusedShare).orElse(null),
-                // If the nodes ran on other machines, the other programs there are unknown.
+                // limitNs is null if the nodes ran on other machines. The load of other programs there is unknown.
                 limitNs == null
                         ? null
                         : disturbance.map(Disturbance::othersShare).orElse(null),

@@ -45,8 +45,8 @@ record RunPlan(
     }
 
     /**
-     * Returns whether only one command is outstanding. The machine's limit is the time of a single commit, so it fits this kind of load
-     * best. Therefore the run probes the machine directly before and after such a load.
+     * Returns whether a load has only one outstanding command. A machine probe measures the hardware's time for a single commit, so it is
+     * most comparable with this kind of load. Therefore the run probes the machine directly before and after such a load.
      */
     static boolean isSingle(final LoadSpec spec) {
         return spec.outstanding() == 1;

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how much a snapshot slows down clients. The same open loop runs in turns with and without a snapshot, because the speed of a
- * disk changes over time. When the measured part starts, this class asks the leader for the snapshot. The leader writes its whole state
- * each time.
+ * disk changes over time. When the measured part of a load starts, this class asks the leader to write the snapshot. The leader writes its
+ * whole state each time.
  *
  * <p>Threading: one thread.
  */
@@ -40,7 +40,10 @@ public final class SnapshotRounds implements AutoCloseable {
     private static final long SNAPSHOT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long PAUSE_MS = 100;
 
-    /** The latencies of one load without a snapshot, and of one load with a snapshot. They count from the intended time of sending. */
+    /**
+     * The latencies of one load without a snapshot, and of one load with a snapshot. A latency counts from the time at which the command
+     * should have been sent.
+     */
     public record Round(LatencySummary without, LatencySummary with) {
         /** Returns the 99.9th percentile with a snapshot, divided by the same percentile without a snapshot. */
         public double ratio() {
@@ -79,7 +82,7 @@ public final class SnapshotRounds implements AutoCloseable {
         phases = new LoadPhases(cluster, settings, files, progress);
     }
 
-    /** Fills the store with this much data, under keys that the load does not use. */
+    /** Fills the store with the given amount of data, under keys that the load does not use. */
     public void fill(final int megabytes) {
         final KvCommands probe = KvCommands.puts(KEY_PREFIX, FILLING_COMMAND_BYTES, 1);
         final int count = (int) (((long) megabytes << 20) / probe.valueLength());
@@ -114,9 +117,9 @@ public final class SnapshotRounds implements AutoCloseable {
     }
 
     /**
-     * Runs both loads.
+     * Runs one round: a load with a snapshot and a load without.
      *
-     * @param number number of the round, from 1; every second round starts with the snapshot
+     * @param number number of the round, from 1; every second round starts with the load that has the snapshot
      * @throws IllegalStateException if a load failed or the leader cannot write its snapshot
      */
     public Round run(final int number) throws IOException, InterruptedException {
