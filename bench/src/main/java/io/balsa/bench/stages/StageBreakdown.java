@@ -24,7 +24,7 @@ import org.HdrHistogram.Histogram;
  * <p>Threading: one thread.
  */
 public final class StageBreakdown {
-    /** Smallest number of commands for a breakdown. With fewer commands, the slowest 1% would be empty. */
+    /** Smallest number of commands for a breakdown. With fewer commands, the group of the slowest 1% would be empty. */
     public static final int LEAST_SAMPLES = 100;
 
     /** The percentiles of the total time at which each group starts and ends. */
@@ -42,7 +42,7 @@ public final class StageBreakdown {
     private final List<StageSample> samples;
 
     /**
-     * Uses the commands whose request was read within a window.
+     * Creates a breakdown of the commands that the leader received within a time window.
      *
      * @param fromNs start of the window, inclusive, on the monotonic clock of the machine
      * @param untilNs end of the window, exclusive
@@ -55,7 +55,7 @@ public final class StageBreakdown {
         samples.sort(Comparator.comparingLong(StageSample::totalNs));
     }
 
-    /** Returns whether there are enough commands. */
+    /** Returns whether there are enough commands for a breakdown. */
     public boolean isUsable() {
         return samples.size() >= LEAST_SAMPLES;
     }
@@ -66,7 +66,7 @@ public final class StageBreakdown {
     }
 
     /**
-     * Returns the latencies of each part, by interval.
+     * Returns one latency histogram for each stage and time interval.
      *
      * @param tracks creates an empty track for a {@link #tag}
      */

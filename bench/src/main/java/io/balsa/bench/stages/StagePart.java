@@ -14,7 +14,10 @@ public enum StagePart {
     APPEND("append"),
     /** The leader passes the entry to the transport. */
     SEND("send"),
-    /** All members write the entry. This stage ends as soon as the entry is on the disks of a quorum, or on the leader's own disk. */
+    /**
+     * All members write the entry. This stage ends when the entry is on the leader's own disk or on the disks of a quorum, whichever
+     * happens first.
+     */
     DISKS("disks"),
     /** The leader's own disk has the entry, and the leader waits for a follower. */
     FOLLOWERS("followers"),
@@ -56,13 +59,17 @@ public enum StagePart {
 
     /**
      * Returns the time that divides the wait for a quorum into the stages DISKS and FOLLOWERS. This time is the end of the leader's own
-     * sync. If the sync ended before or after the wait, the result is the start or the end of the wait.
+     * sync. If that sync ended before the wait began, the result is the start of the wait. If it ended after the wait, the result is the
+     * end of the wait.
      */
     private static long ownNs(final StageSample sample) {
         return Math.min(Math.max(sample.durableNs(), sentNs(sample)), sample.committedNs());
     }
 
-    /** Returns the time at which the entry was sent. If the leader alone is a quorum, an entry may be sent after its commit, or never. */
+    /**
+     * Returns the time at which the entry was sent. If the leader alone is a quorum, an entry may be sent after its commit, or never. If it
+     * was sent after the commit, the result is the time of the commit. If it was never sent, the result is the time of the append.
+     */
     private static long sentNs(final StageSample sample) {
         return sample.sentNs() == StageSample.NEVER
                 ? sample.appendedNs()

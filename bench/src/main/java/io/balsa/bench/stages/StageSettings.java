@@ -7,8 +7,8 @@ import java.util.Properties;
 /** Configures the nodes of a run to record stage times. */
 public final class StageSettings {
     /**
-     * Number of samples that a node keeps, in 32 MB. This is enough for ten seconds at 200,000 commands per second, if one of four commands
-     * is sampled.
+     * Number of samples that a node keeps. They take 32 MB. This is enough for ten seconds at 200,000 commands per second, if one of four
+     * commands is sampled.
      */
     private static final int CAPACITY = 1 << 19;
 
