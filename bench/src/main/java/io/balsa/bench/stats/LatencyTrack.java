@@ -6,7 +6,7 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
- * Records the latencies of one measured phase, for the whole phase and for each interval.
+ * Records the latencies of one measured phase. There is one histogram for the whole phase, and one for each time interval.
  *
  * <p>All memory is allocated in advance, so recording allocates nothing. Threading: one thread records; other threads may read afterwards.
  */
@@ -22,7 +22,7 @@ public final class LatencyTrack {
      * @param startNs start of the phase, on the monotonic clock
      * @param lengthNs length of the phase; latencies that arrive after the phase are added to the last interval
      * @param intervalNs length of one interval
-     * @param startEpochMs the wall clock's time at {@code startNs}, for the log
+     * @param startEpochMs the wall clock's time at {@code startNs}, for the time stamps in the histogram log
      */
     public LatencyTrack(
             final String tag, final long startNs, final long lengthNs, final long intervalNs, final long startEpochMs) {
