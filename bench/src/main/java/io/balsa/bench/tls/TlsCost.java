@@ -22,7 +22,10 @@ public record TlsCost(List<Map<Encryption, Turn>> rounds) {
      */
     public record Turn(double commandsPerSecond, double cpuUs, double allocatedBytes) {}
 
-    /** Returns a table of the medians. It also shows the ratios to the unencrypted turn of the same round, and their range. */
+    /**
+     * Returns a table with the medians over all rounds. Each result is also divided by the unencrypted result of the same round. The table
+     * shows the median and the range of these ratios.
+     */
     public Table table(final int outstanding) {
         final Table table = new Table(
                 "%d outstanding commands: median of %d rounds (lowest to highest)"

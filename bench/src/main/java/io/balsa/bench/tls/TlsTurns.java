@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. A shutdown hook stops the clusters, so that Ctrl-C leaves no nodes and no data behind.
  */
 public final class TlsTurns implements AutoCloseable {
-    /** Unmeasured part of a turn in seconds. During this time, the cluster of the previous turn finishes its work. */
+    /**
+     * Unmeasured time at the start of a cluster's turn, in seconds. During this time, the cluster of the previous turn finishes its work.
+     */
     public static final double LEAD_SECONDS = 0.5;
 
     private static final double NS_PER_US = 1e3;
@@ -69,7 +71,8 @@ public final class TlsTurns implements AutoCloseable {
             flags.add(Conscrypt.jvmFlag(logs));
         }
         final NodeProfile nodes = new NodeProfile(flags, profile.nodes().nodeProperties());
-        // Remove the provider before the next turn. Otherwise the JDK's TLS would use Conscrypt's ciphers.
+        // Install Conscrypt only while this cluster starts and its client connects. If it stayed installed, the JDK's
+        // TLS would use Conscrypt's ciphers.
         final Runnable uninstall = encryption == Encryption.CONSCRYPT ? Conscrypt.install() : () -> {};
         final LoadPhases phases;
         try {
