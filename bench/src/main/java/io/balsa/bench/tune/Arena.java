@@ -3,7 +3,7 @@ package io.balsa.bench.tune;
 import java.io.IOException;
 import java.util.List;
 
-/** Runs trials of candidates. */
+/** Runs trials. A trial measures one candidate, which is a profile with some changed settings. */
 interface Arena {
     /**
      * Runs one trial of a candidate.

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A profile with changes, which a search tries.
+ * A profile with some changed settings, which the search measures.
  *
  * @param name name that is unique within a search
  * @param changes new values (levels), by the name of the factor; empty for the profile itself

@@ -4,12 +4,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A candidate of the race.
+ * A candidate of the race, which is the second phase of a search.
  *
  * @param name name within the search
  * @param changes changes to the profile, by the name of the factor
  * @param rounds number of rounds in which it ran
- * @param estimate its cost compared with the profile's in the race, as the logarithm of a ratio; below 0 is better
+ * @param estimate logarithm of its cost divided by the unchanged profile's cost; below 0 if the candidate is better
  * @param dropped why it dropped out, or null
  */
 public record CandidateRecord(

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Decides whether the winner of a race is better than the profile. It uses only new trials, not the trials that selected the winner.
  *
  * <p>The trials run in groups of three, called blocks. In every block, the profile runs twice and the winner once, in random order.
- * Comparing the winner with the profile gives the effect. Comparing the profile with itself gives the current noise, which sets the margin.
- * The winner counts as better under two conditions. By the rule of {@link Question}, its verdict on the objective must be IMPROVED. No
- * verdict on another figure may be REGRESSED. Only one verdict, that on the objective, can accept the winner. So settings without any
- * effect are accepted with a probability of at most 2.5%.
+ * Comparing the winner with the profile gives the effect. Comparing the profile with itself gives the current noise. The noise sets the
+ * margin that the effect must exceed. Each figure gets a verdict by the rule of {@link Question}. The winner counts as better if the
+ * verdict on the objective is IMPROVED, and no other verdict is REGRESSED. Only the verdict on the objective can accept the winner. So
+ * settings without any effect are accepted with a probability of at most 2.5%.
  *
  * @param verdicts the verdicts, starting with the verdict on the objective; empty if there were too few blocks
  * @param better whether the winner should replace the profile
@@ -29,7 +29,7 @@ record Confirmation(List<MetricVerdict> verdicts, boolean better, List<String> r
     private static final double LEAST_MARGIN = Math.log(1.02);
 
     /**
-     * The results of three trials that took turns. The result of a failed trial is null.
+     * The results of three trials that ran directly after each other. The result of a failed trial is null.
      *
      * @param base the profile
      * @param again the profile, measured a second time

@@ -1,8 +1,9 @@
 package io.balsa.bench.tune;
 
 /**
- * The effect of changing one factor, averaged over all settings of the other factors. Effects are natural logarithms of ratios of costs. 0
- * means no effect. A value below 0 is an improvement for every figure, including the throughput.
+ * The effect of changing one factor, averaged over all settings of the other factors. An effect is the natural logarithm of a ratio: the
+ * cost with the change, divided by the cost without it. 0 means no effect. A value below 0 is an improvement for every figure, including
+ * the throughput.
  *
  * @param factor name of the factor
  * @param before the factor's value in the profile

@@ -12,6 +12,6 @@ import io.balsa.compare.verdict.Outcome;
  * @param outcome the verdict
  * @param estimate the winner's cost compared with the profile's
  * @param identical the profile's cost compared with itself
- * @param band the margin to which the estimate was compared
+ * @param band the noise margin that the estimate must exceed to count as a change
  */
 public record MetricVerdict(Objective metric, Outcome outcome, Estimate estimate, Estimate identical, Margin band) {}

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The figure that a search improves. Costs are natural logarithms, and less is better. The difference of two costs is the logarithm of a
- * ratio.
+ * The figure that a search improves. The cost of a trial is the natural logarithm of this figure, negated for the throughput. So a lower
+ * cost is always better. The difference of two costs is the logarithm of a ratio.
  */
 public enum Objective {
     /** Commands per second in a closed loop. */
@@ -37,7 +37,7 @@ public enum Objective {
             return Math.log(figures.cpuMicrosPerCommand());
         }
     },
-    /** All three figures with equal weight: the geometric mean of their ratios. */
+    /** The three figures above with equal weight. The cost is the mean of their costs. */
     BALANCED("balanced", "mean of all three") {
         @Override
         double cost(final Figures figures) {
@@ -63,8 +63,8 @@ public enum Objective {
     abstract double cost(Figures figures);
 
     /**
-     * Returns a difference of costs as a change of the figure. For example, {@code +4.7%} means more commands per second for the
-     * throughput, and more time for the other figures.
+     * Formats a difference of two costs as a change of the figure in percent. For example, {@code +4.7%} means more commands per second for
+     * the throughput, and more time for the other figures.
      */
     public String change(final double cost) {
         return Percent.signed(cost);

@@ -33,7 +33,7 @@ final class ProfileWriter {
     /**
      * Writes a profile and replaces an existing one with the same name.
      *
-     * @param circumstances circumstances of the search, as the end of a sentence
+     * @param circumstances circumstances of the search, as text that can end a sentence
      * @param reasons reasons why the candidate is better, one line each
      * @return the folder of the profile
      */

@@ -13,12 +13,13 @@ import org.apache.commons.statistics.descriptive.Median;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the best candidate by successive elimination (Maron and Moore 1997, "The racing algorithm"). In each round, all candidates and the
- * original profile run once. After some rounds, a candidate that is significantly worse than the best one drops out. The remaining
- * candidates then have more time for further rounds.
+ * Finds the best candidate by successive elimination (Maron and Moore 1997, "The racing algorithm"). In each round, the original profile
+ * and every other candidate run once. After some rounds, a candidate that is significantly worse than the best one drops out. The saved
+ * time is used for more rounds with the remaining candidates.
  *
- * <p>Candidates are compared round by round with Wilcoxon's signed-rank interval. The confidence level is low, so a good candidate may drop
- * out by chance. But winning the race is not enough to replace the profile. The next phase, the confirmation, makes that decision.
+ * <p>Candidates are compared round by round with Wilcoxon's signed-rank interval. The confidence level is low, so chance can affect which
+ * candidate wins. That is acceptable, because the winner does not replace the profile yet. The next phase, the confirmation, makes that
+ * decision.
  */
 final class Race {
     private static final double CONFIDENCE = 0.8;
@@ -76,7 +77,7 @@ final class Race {
                 .toList();
     }
 
-    /** Returns whether the race is decided. More rounds could then only change the estimate of one challenger. */
+    /** Returns whether the race is decided. At most one challenger is then left, so more rounds would only make its estimate more exact. */
     boolean isOver() {
         return running().isEmpty() || (running().size() == 1 && rounds >= fewestRounds());
     }

@@ -4,7 +4,7 @@ import io.balsa.compare.platform.Progress;
 import java.io.IOException;
 import java.util.Locale;
 
-/** Runs trials in another arena. Prints and saves the results of each trial. */
+/** Wraps another arena, and prints and saves the results of each trial. */
 final class RecordingArena implements Arena {
     private static final double NS_PER_MS = 1e6;
 

@@ -9,10 +9,10 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * Decides which changes are tried together (Plackett and Burman 1946, "The design of optimum multifactorial experiments"). A block has
- * twelve trials, and each factor is changed in six of them. Each of the other factors is changed in three of these six trials, and in three
- * of the other six. So the effect of a factor is the difference between two means of six trials. In this difference, the effects of all
- * other factors cancel out.
+ * Decides which changes of settings are combined in each trial of the screen (Plackett and Burman 1946, "The design of optimum
+ * multifactorial experiments"). A block has twelve trials, and each factor is changed in six of them. Each of the other factors is changed
+ * in three of these six trials, and in three of the other six. The effect of a factor is the mean of the six trials with the change, minus
+ * the mean of the six without it. In this difference, the effects of all other factors cancel out.
  *
  * <p>The joint effects of pairs of factors do not cancel out. One third of each joint effect is added to the effect of every other factor.
  * Each block assigns the factors to random columns of the design, so that two blocks do not have the same errors.

@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
  * A profile, and the changes that a search may make to it on a machine.
  *
  * <p>The profile's current value of a setting is not tried again. Spinning threads are tried only if the machine has a core for each of
- * them. Otherwise, three spinning nodes block each other.
+ * them. With fewer cores, the spinning threads of three nodes would block each other.
  *
- * <p>{@code threading.mode} also decides how a node syncs: on a separate thread, or within the duty cycle, which then waits. How the log
- * writes to the device is not a setting, because the log implements only the fastest method. {@link io.balsa.log} explains the choice, and
- * {@code WriteWayBenchmark} measures the alternatives on this machine.
+ * <p>{@code threading.mode} also decides how a node syncs: on a separate thread, or within the duty cycle, which then waits for the disk.
+ * How the log writes to the device is not a setting, because the log implements only the fastest method. {@link io.balsa.log} explains the
+ * choice, and {@code WriteWayBenchmark} measures the alternatives on this machine.
  */
 public final class SearchSpace {
     /** Number of busy threads: the duty cycle and the sync thread of each node, and two threads of the load. */
@@ -156,7 +156,7 @@ public final class SearchSpace {
         }
     }
 
-    /** Returns all settings, with some of them changed. */
+    /** Returns all effective node settings of the profile, after the given changes. */
     private Properties effectiveWith(final Map<String, String> changed) {
         final Properties properties = new Properties();
         properties.putAll(base.nodeProperties());
@@ -164,12 +164,12 @@ public final class SearchSpace {
         return new NodeProfile(List.of(), properties).effectiveProperties();
     }
 
-    /** Removes the part that all flags of a group have in common. */
+    /** Shortens a flag for display. For example, {@code -XX:+UseZGC} becomes {@code ZGC}. */
     private static String brief(final String flag) {
         return flag.replaceAll("^-XX:[+]Use", "").replaceAll("^-XX:-Use", "no ");
     }
 
-    /** Formats a number of bytes with a unit. */
+    /** Shortens the value of a size setting with the suffix {@code k} or {@code m}, if possible. Other values stay unchanged. */
     private static String compact(final String key, final String value) {
         if (!key.endsWith(".bytes")) {
             return value;

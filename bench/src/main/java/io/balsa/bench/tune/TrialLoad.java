@@ -19,14 +19,14 @@ record TrialLoad(int outstanding, double warmupSeconds, double closedSeconds, do
 
     /**
      * Target number of trials. Many short trials are better than a few long trials. But each trial must be long enough to warm up, and to
-     * show high latencies.
+     * measure rare high latencies.
      */
     private static final double TRIALS = 70;
 
     private static final double SHORTEST = 3.5;
     private static final double LONGEST = 36;
 
-    /** Returns the load of a trial. The load is short enough that a search of the given duration has time for enough trials. */
+    /** Returns the load of a trial. Its length is chosen so that about {@code TRIALS} trials fit into a search of the given duration. */
     static TrialLoad of(final double minutes, final int outstanding) {
         final double seconds =
                 Math.max(SHORTEST, Math.min(LONGEST, 60 * minutes / TRIALS - ClusterArena.OVERHEAD_SECONDS));

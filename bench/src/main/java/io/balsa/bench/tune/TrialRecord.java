@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param order number of the trial in the search, from 1
  * @param phase phase of the search
- * @param round round within the phase, from 1; the trials of a round took turns
- * @param candidate name of the candidate; the profile runs under its own name, and in the confirmation also with {@code again} added
+ * @param round round within the phase, from 1; the trials of a round ran directly after each other
+ * @param candidate name of the candidate; for the unchanged profile, the profile's name; its second trial in a block of the confirmation
+ *     has {@code again} added to the name
  * @param changes changes to the profile, by the name of the factor
  * @param startedAt start time in UTC, ISO 8601
  * @param seconds duration, including the start of the nodes

@@ -4,8 +4,8 @@ package io.balsa.bench.tune;
  * Divides the available time between the phases of a search.
  *
  * @param trialSeconds duration of one trial
- * @param screenBlocks number of blocks in the screen, each with {@link ScreenDesign#TRIALS} trials; failed trials run once more, in
- *     addition to the plan
+ * @param screenBlocks number of blocks in the screen, each with {@link ScreenDesign#TRIALS} trials; a failed trial is repeated once, and
+ *     the plan does not count repetitions
  * @param raceTrials number of trials in the race, including those of the profile
  * @param challengers number of challengers at the start of the race
  * @param confirmBlocks lowest number of blocks in the confirmation, each with three trials; the confirmation also gets the trials that the

@@ -107,7 +107,7 @@ public final class TuneRun {
         }
     }
 
-    /** Searches with trials from any arena, and writes all files except {@code env.json}. */
+    /** Runs the search on the given arena, and writes all files except {@code env.json}. */
     TuningRecord search(
             final SearchSpace space, final TrialLoad load, final int rate, final Arena arena, final TunePlan plan)
             throws IOException, InterruptedException {
@@ -178,7 +178,7 @@ public final class TuneRun {
                 space.profile(candidate).jvmArguments());
     }
 
-    /** Returns the circumstances of the search, as the end of a sentence. */
+    /** Describes the circumstances of the search, as text with which the caller can end a sentence. */
     private String circumstances() {
         return "tuned by `scripts/bench tune --objective " + request.objective().word() + "` on "
                 + environment.cpuModel() + ", " + environment.cores() + " cores, "

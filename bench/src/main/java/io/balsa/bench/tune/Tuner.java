@@ -95,8 +95,8 @@ final class Tuner {
             for (final Candidate candidate : ScreenDesign.block(space.factors(), block, random)) {
                 TrialRecord trial = arena.measure(Phase.SCREEN, block + 1, candidate);
                 if (trial.figures() == null) {
-                    // Run a failed trial again. A missing trial makes every effect of its block less exact. That is
-                    // worse than the time for one more trial.
+                    // Repeat a failed trial once. The extra time is worthwhile, because a missing trial makes every
+                    // effect of its block less exact.
                     trial = arena.measure(Phase.SCREEN, block + 1, candidate);
                 }
                 trials.add(new Screening.Trial(block, candidate, trial.figures()));

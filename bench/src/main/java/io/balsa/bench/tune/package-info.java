@@ -1,6 +1,6 @@
 /**
- * Searches for node settings and JVM flags that work better on this machine than those of a given profile. Then it checks that the
- * difference is significant.
+ * Searches for node settings and JVM flags that work better on this machine than those of a given profile. The search then checks that the
+ * improvement is statistically significant.
  *
  * <p>A <em>factor</em> is a setting or flag that the search may change, and a <em>level</em> is one of its values. A <em>candidate</em> is
  * the profile with some changes. A search has three phases: the <em>screen</em>, the <em>race</em> and the <em>confirmation</em>.
@@ -28,8 +28,8 @@
  * The speed of a machine changes over time. So the candidates of a round take turns in random order, and are compared round by round.
  *
  * <p><b>What the search never changes.</b> The search keeps the profile's {@code sync.policy}, because syncing before an answer is a
- * guarantee and not a matter of tuning. But the search does try whether a node syncs on a separate thread or within the duty cycle. It also
- * tries whether the leader waits for its own sync. The search never changes timeouts, because a load without faults cannot show which
+ * guarantee and not a matter of tuning. But the search does vary whether a node syncs on a separate thread or within the duty cycle. It
+ * also varies whether the leader waits for its own sync. The search never changes timeouts, because a load without faults cannot show which
  * timeouts are good.
  *
  * <p>The result of a search depends only on its trials and a seed. Threading: one thread. Errors: {@link java.io.IOException} if results
