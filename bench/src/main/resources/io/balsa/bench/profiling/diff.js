@@ -1,4 +1,4 @@
-// Draws the tree of frames from the JSON beside it: callers above their callees. Colours come from the style sheet.
+// Draws the tree of frames from the JSON data in the same page, with callers above their callees. Colours come from the style sheet.
 (function () {
   "use strict";
   const ROW = 18;
@@ -32,7 +32,7 @@
     box.style.left = 100 * left + "%";
     box.style.width = 100 * share + "%";
     box.style.top = ROW * level + "px";
-    // The root of the strength: differences of a few points are to be seen beside one of many.
+    // Use the square root, so that small changes stay visible next to a large change.
     box.style.setProperty("--strength", scale > 0 ? (0.8 * Math.sqrt(Math.abs(change) / scale)).toFixed(3) : 0);
     box.textContent = share > 0.012 ? frame.name.replace(/^.*\//, "") : "";
     box.title = describe(frame);
@@ -41,7 +41,7 @@
     flame.append(box);
   }
 
-  // From the outermost frame to this one.
+  // Returns the chain of frames from the outermost frame to the given frame.
   function path(frame, from = tree) {
     if (from === frame) return [from];
     for (const child of from.children) {
@@ -75,7 +75,7 @@
     flame.dataset.frames = flame.childElementCount;
   }
 
-  // Frames below one that was found are part of it.
+  // Adds up the shares of all frames that match the search. The share of a frame already includes its callees.
   function sum(frame, share) {
     return matches(frame) ? share(frame) : frame.children.reduce((all, child) => all + sum(child, share), 0);
   }
