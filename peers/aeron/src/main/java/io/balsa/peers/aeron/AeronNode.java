@@ -19,8 +19,8 @@ import org.agrona.concurrent.NoOpLock;
 /** A node of Aeron Cluster. This is the main class of its process. */
 final class AeronNode {
     /**
-     * Aeron's sync level for durable runs. At this level, Aeron syncs the data and the length of a file before it acknowledges a recording.
-     * Level 0 leaves syncing to the operating system.
+     * Aeron's sync level for durable runs. At this level, Aeron syncs the data and the length of a file before it reports the data as
+     * recorded. Level 0 leaves syncing to the operating system.
      */
     private static final int SYNC_DATA = 1;
 
@@ -29,7 +29,10 @@ final class AeronNode {
     private final PeerSetup setup;
     private final int node;
     private final String buffers;
-    /** Folder of the mark files, by which Aeron recognizes a running node. The folder is in memory, and a new process deletes it first. */
+    /**
+     * Folder of the mark files, by which Aeron recognizes a running node. The folder is in memory, and a node's process deletes it at
+     * startup.
+     */
     private final File marks;
 
     private final File clusterFolder;

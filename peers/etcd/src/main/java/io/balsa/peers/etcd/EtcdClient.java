@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
-/** A client that stores all values under the same key. It is connected to the leader, so etcd forwards no command. */
+/** A client that puts all values under the same key. It is connected to the leader, so no follower has to forward a command. */
 final class EtcdClient extends CallbackClient {
     private static final ByteSequence KEY = ByteSequence.from("command", US_ASCII);
     private static final long PAUSE_NS = 100_000_000;

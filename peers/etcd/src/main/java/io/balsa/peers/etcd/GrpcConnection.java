@@ -13,10 +13,11 @@ import java.nio.channels.SocketChannel;
 import java.util.List;
 
 /**
- * A minimal client for gRPC over HTTP/2 (RFC 9113). It supports one call at a time, always of the same method, and one stream of watches. A
- * gRPC library would need more processor time than the servers do, and the client shares the machine with the servers.
+ * A minimal client for gRPC over HTTP/2 (RFC 9113). It supports one call at a time, always to the same gRPC method. It also supports one
+ * stream for etcd's watches. A gRPC library would need more processor time than the servers do, and the client shares the machine with the
+ * servers.
  *
- * <p>Requests must be shorter than a frame. With one request at a time, the server's flow-control window is never used up.
+ * <p>Requests must be shorter than an HTTP/2 frame. With one request at a time, the server's flow-control window is never used up.
  *
  * <p>Threading: one thread.
  */
@@ -40,7 +41,7 @@ final class GrpcConnection implements AutoCloseable {
     private static final short INITIAL_WINDOW_SIZE = 4;
     private static final int WINDOW_BYTES = 1 << 30;
 
-    // The first bytes of header fields (RFC 7541).
+    // Codes with which an HPACK header field starts (RFC 7541).
     private static final int INDEXED = 0x80;
     private static final int TO_REMEMBER = 0x40;
     private static final int NOT_TO_REMEMBER = 0;
@@ -74,7 +75,7 @@ final class GrpcConnection implements AutoCloseable {
     private boolean isWatching;
     private int receivedBytes;
 
-    /** @param selector the selector with which the connection registers; the key's attachment is this connection */
+    /** @param selector the selector with which the connection registers; this connection is attached to the selection key */
     GrpcConnection(final InetSocketAddress server, final String path, final Selector selector, final Listener listener)
             throws IOException {
         this.path = path;

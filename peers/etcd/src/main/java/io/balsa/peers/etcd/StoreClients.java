@@ -29,7 +29,7 @@ final class StoreClients implements PeerClient {
     private final List<Client> clients = new ArrayList<>();
     private final Queue<Client> idle = new ArrayDeque<>();
 
-    /** Tags of puts that have received their answer or their event, but not both. */
+    /** Tags of puts for which either the answer or the watch event has arrived, but not both. */
     private final Set<Long> halfDone = new HashSet<>();
 
     private int createdWatchers;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages of a load on a store. Threading: one thread. */
 final class StoreRequests {
-    /** Added to the number of a key, so that all keys have the same length. */
+    /** Offset that is added to the number of each key, so that all keys have the same number of digits. */
     private static final int FIRST_NUMBER = 100_000_000;
 
     private final StoreLoad load;
@@ -45,7 +45,7 @@ final class StoreRequests {
         return load.kind() == StoreLoad.Kind.WATCH ? load.count() : 0;
     }
 
-    /** Returns the request of a watcher. Each key has exactly one watcher. */
+    /** Returns the request that creates a watcher. Each key has exactly one watcher. */
     byte[] watch(final int watcher) {
         return WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()

@@ -19,7 +19,7 @@ final class CountingMachine extends StateMachineAdapter {
 
     /** A command from a client of this node. */
     static final class Request implements Closure {
-        /** Value of the count if the command was not applied. */
+        /** Value of {@code count} if the command was not applied. */
         static final long NOT_APPLIED = -1;
 
         private final RpcContext client;
