@@ -40,15 +40,15 @@ import picocli.CommandLine.Option;
         sortOptions = false)
 final class AaCommand implements Callable<Integer> {
     /**
-     * Number of blocks in a recording. A block is a group of forks, with one fork of each build. With three benchmarks, 120 blocks are
-     * enough for two comparisons of ten minutes.
+     * Number of blocks that {@code --record} measures. A block consists of one fork (benchmark JVM) of each build. With three benchmarks,
+     * 120 blocks are enough for two comparisons of ten minutes.
      */
     private static final int RECORDED_BLOCKS = 140;
 
     private static final int REPLAYED = 100;
     private static final long REPLAY_SEED = 1;
 
-    /** The artificial slowdown of the third build in a recording, as a fraction. */
+    /** The artificial slowdown, as a fraction, of the additional build that {@code --record} measures. */
     private static final double HANDICAP = 0.10;
 
     @Option(names = "--record", description = "Add the slower build and run for an hour.")

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** The part of a run that saves a baseline or compares with one. */
+/** The part of a run that saves a baseline, or compares the current build with a saved baseline. */
 final class BaselineRun {
     private final CommandLine command;
     private final Path home;
@@ -44,7 +44,7 @@ final class BaselineRun {
     private final boolean resumes;
 
     /**
-     * Creates this part from the command's options.
+     * Creates the baseline step of a run from the command's options.
      *
      * @param save name of the baseline to save; null or blank for none (Maven passes a blank for a missing option)
      * @param baseline name of the baseline to compare with; blank or null for none
@@ -177,7 +177,7 @@ final class BaselineRun {
         return suite.results().resolve("comparisons");
     }
 
-    /** Saves the results of the forks and their build as a baseline, if the user gave a name with {@code --save}. */
+    /** Saves the given results and the current build as a baseline, if the user gave a name with {@code --save}. */
     private int save(final Suite suite, final BaselineBuilds builds, final List<ForkRecord> forks) {
         if (save == null) {
             return 0;

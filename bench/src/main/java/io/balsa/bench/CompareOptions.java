@@ -87,7 +87,7 @@ final class CompareOptions {
         }
     }
 
-    /** Rejects benchmarks that the running suite does not contain, before the command spends time on two builds. */
+    /** Rejects benchmarks that the current build does not contain, before the command spends time on building two revisions. */
     void checkBenchmarks(final BenchSettings settings) {
         new WantedBenchmarks(spec.commandLine())
                 .check(ComparisonPlans.of(settings).benchmarks());

@@ -40,7 +40,7 @@ final class ComparisonOutcome {
 
     /**
      * Adds the results to the history, redraws the history page, and returns the exit code. An I/O error is printed and not thrown, so that
-     * it does not hide a verdict.
+     * the exit code can still report a regression.
      */
     static int remember(final Path home, final int told, final Memory history) {
         try {

@@ -68,7 +68,7 @@ final class FlameOptions {
 
     private boolean isIncomplete;
 
-    /** Draws pages. */
+    /** An action that draws flame graphs as HTML pages. */
     @FunctionalInterface
     interface Drawing {
         /**
@@ -91,7 +91,7 @@ final class FlameOptions {
         }
     }
 
-    /** Returns the sampling time. */
+    /** Returns how long the profiler takes samples, in seconds. */
     double seconds() {
         if (!(seconds > 0 && seconds <= 3600)) {
             throw new ParameterException(
@@ -100,7 +100,7 @@ final class FlameOptions {
         return seconds;
     }
 
-    /** Returns the profile. */
+    /** Returns the selected profile of benchmark and node settings. */
     Profile profile(final Path home) {
         try {
             return new ProfileCatalog(home.resolve("profiles")).load(profile);
@@ -112,7 +112,7 @@ final class FlameOptions {
     /**
      * Returns the benchmarks to profile.
      *
-     * @param benchmarks names or regular expressions; {@code null} for the benchmarks of a comparison
+     * @param benchmarks names or regular expressions; {@code null} selects the benchmarks that comparisons use
      */
     List<ForkPlan> plans(final Path home, final @Nullable List<String> benchmarks) {
         final double sampledSeconds = seconds();

@@ -70,7 +70,10 @@ final class GateCommand implements Callable<Integer> {
         return ComparisonOutcome.worse(counters, ComparisonOutcome.worse(allocation, time));
     }
 
-    /** Runs step 3, which compares times. A failed comparison must not hide the results of the first two steps. */
+    /**
+     * Runs the last of the three checks, which compares the speed of two builds. An I/O error is printed and not thrown, so that it does
+     * not hide the results of the first two checks.
+     */
     private int time(final Path home, final BenchSettings settings) throws InterruptedException {
         try {
             return AbCommand.compare(home, settings, options.comparisons(home), base, ArmBuilder.HERE, false, resumes);
@@ -81,8 +84,8 @@ final class GateCommand implements Callable<Integer> {
     }
 
     /**
-     * Counts the costs of a request. The counting code belongs to the library's tests and is not in this suite. So it runs as a separate
-     * program.
+     * Counts the costs of a request. The counting code runs as a separate program, because it belongs to the library's tests and is not in
+     * this suite.
      *
      * @return the exit code
      */

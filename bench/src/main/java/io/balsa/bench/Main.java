@@ -43,11 +43,14 @@ import picocli.CommandLine.Command;
                     + " lines, as Exit value."
         })
 public final class Main {
-    /** Exit code for a regression or a broken guarantee: a benchmark got slower, or acknowledged commands were lost or applied twice. */
+    /**
+     * Exit code for a regression or a broken guarantee. For example, a benchmark got slower, or acknowledged commands were lost or applied
+     * twice.
+     */
     static final int EXIT_REGRESSION = 1;
     /** The measurements are inconclusive. */
     static final int EXIT_UNDECIDED = 2;
-    /** A part of the run failed or was not measured as requested. For example, an open loop missed its rate. */
+    /** A part of the run failed or was not measured as requested. For example, a load did not reach its requested rate. */
     static final int EXIT_INVALID = 3;
     /** The results to compare come from different hardware. */
     static final int EXIT_MISMATCH = 4;
@@ -149,7 +152,7 @@ public final class Main {
     private static int onFailure(
             final Exception error, final CommandLine command, final CommandLine.ParseResult arguments) {
         if (isEnding()) {
-            // Ctrl-C stops the nodes while the run still uses them. Do not report the errors that this causes.
+            // Ctrl-C stops the nodes while the run still uses them. Do not report the resulting errors.
             command.getErr()
                     .println(command.getCommandSpec().qualifiedName()
                             + ": interrupted; all nodes are stopped and their data is deleted");

@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Recreates the report of an earlier run, comparison or search for settings. */
+/** Recreates the report of an earlier run, comparison or tuning search. */
 @Command(
         name = "report",
         description = {
@@ -51,8 +51,8 @@ final class ReportCommand implements Callable<Integer> {
     }
 
     /**
-     * Computes the verdicts of a comparison that was killed. A killed comparison has no verdicts yet, or only outdated verdicts from its
-     * last report.
+     * Computes the verdicts of a comparison whose process was killed. Its files contain no verdicts, or only outdated verdicts from an
+     * earlier report.
      */
     private static void judgeIfKilled(final ComparisonDirectory directory) throws IOException {
         final ComparisonRecord begun = directory.read();

@@ -150,7 +150,7 @@ final class RunCommand implements Callable<Integer> {
         try {
             return ComparisonOutcome.worse(measured, baselineRun.call());
         } catch (final IOException e) {
-            // A failed comparison must not hide the result of the run.
+            // The run itself is complete. Do not throw, so that the exit code still includes its result.
             System.err.println("cannot compare with or save a baseline: " + Main.reason(e));
             return ComparisonOutcome.worse(measured, Main.EXIT_INVALID);
         }
@@ -160,7 +160,7 @@ final class RunCommand implements Callable<Integer> {
      * Adds a valid run to the history and redraws the history page. The report is written last, because it links to that page.
      *
      * @param outcome outcome of the run, as an exit code
-     * @return the given outcome; if the history is damaged, the more serious of that outcome and the exit code for an invalid run
+     * @return the given outcome; if the history is damaged, the exit code for an invalid run, unless the given outcome is more serious
      */
     static int conclude(final Path home, final RunDirectory directory, final int outcome, final PrintStream out)
             throws IOException {

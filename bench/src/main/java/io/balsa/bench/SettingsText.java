@@ -13,12 +13,12 @@ import java.util.Set;
 /** Prints the effective settings of the run and of the nodes before a run starts. The list includes the default values. */
 final class SettingsText {
     private static final String INDENT = "    ";
-    /** Settings that only comparisons use. */
+    /** Key prefixes of the settings that only comparisons use. These settings are not printed. */
     private static final Set<String> OTHERS = Set.of("compare", "baseline");
 
     private SettingsText() {}
 
-    /** Renders the settings of a run, one line for each part. */
+    /** Renders the settings of a run. Settings whose keys have the same first word share a line. */
     static String ofRun(final BenchSettings settings) {
         final Map<String, List<String>> parts = new LinkedHashMap<>();
         settings.values().forEach((key, value) -> {

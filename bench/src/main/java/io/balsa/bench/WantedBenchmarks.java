@@ -16,7 +16,7 @@ import picocli.CommandLine.ParameterException;
 final class WantedBenchmarks {
     private static final ForkEffort ANY_EFFORT = new ForkEffort(1, 1, 1);
 
-    /** Matches a full name, which consists of a class and a method. Any other name is a regular expression. */
+    /** Matches the full name of a benchmark, {@code Class.method}. Any other text is treated as a regular expression. */
     private static final Pattern FULL_NAME = Pattern.compile("[A-Z]\\w*\\.\\w+(\\{[^{}]+})?(@sample)?");
 
     private final CommandLine command;
@@ -29,7 +29,7 @@ final class WantedBenchmarks {
 
     /**
      * Returns the names of all matching benchmarks, each with its parameters. If this suite has no benchmark with a given full name, the
-     * result still contains the name. Another commit may have that benchmark.
+     * result still contains the name, because another commit may have that benchmark.
      */
     List<String> find(final List<String> wanted) {
         final List<String> found = new ArrayList<>();
@@ -51,7 +51,7 @@ final class WantedBenchmarks {
         return find(List.of(settings.text(BenchSetting.COMPARE_BENCHMARKS).split(";", -1)));
     }
 
-    /** Rejects benchmarks that the running suite does not contain. */
+    /** Rejects benchmarks that the current build does not contain. */
     void check(final List<ForkPlan> plans) {
         for (final ForkPlan plan : plans) {
             try {

@@ -1,5 +1,6 @@
 /**
- * The performance suite. It measures Balsa on this machine, compares the results with the machine's own limits, and writes an HTML report.
+ * The performance suite. It measures Balsa on this machine, compares the results with the speed of the hardware alone, and writes an HTML
+ * report.
  *
  * <pre>
  *   {@link io.balsa.bench.Main}   command line
@@ -22,8 +23,8 @@
  *       report/                   tables and the HTML page
  * </pre>
  *
- * <p>A separate module compares builds, judges them and keeps their history. That module does not depend on Balsa:
- * {@link io.balsa.compare}.
+ * <p>A separate module compares builds, decides whether a difference is significant, and keeps the history of the results. That module does
+ * not depend on Balsa: {@link io.balsa.compare}.
  *
  * <p>The load uses the public client and its protocol, so it measures the performance that users see.
  */
