@@ -17,11 +17,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   memory            0 ....................................................... capacity
  * </pre>
  *
- * <p>The appender only copies frames into this memory and does not touch the file, so it never waits for the file system. A sync or a
- * cursor writes all waiting frames with one call. If the memory is full, the appender writes them itself.
+ * <p>The appender only copies frames into this memory and does not touch the file, so it never waits for the file system. A thread that
+ * syncs the log, or reads it with a cursor, writes all waiting frames with one call. If the memory is full, the appender writes the frames
+ * itself.
  *
  * <p>Threading: one thread, the appender, calls {@link #claim}, {@link #publish}, {@link #moveTo}, {@link #truncate} and {@link #restart}.
- * Any thread calls {@link #write}. These rules make that safe:
+ * Any thread calls {@link #write}. The following rules make the concurrent calls safe:
  *
  * <ul>
  *   <li>The appender stores {@code end} with release semantics after a frame is complete. {@link #write} reads it with acquire semantics.
@@ -40,7 +41,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * appender waits for it if the memory is full. The monitor is not held while the active segment's entries are synced.
  */
 final class AppendBuffer {
-    /** Maximum length of a short write. Copying this many bytes takes about as long as waking a thread. */
+    /**
+     * Maximum number of waiting bytes for which {@code isWriteShort} returns true. Copying this many bytes takes about as long as waking a
+     * thread.
+     */
     private static final int SHORT_WRITE_BYTES = 64 << 10;
 
     private static final VarHandle END;
@@ -63,7 +67,7 @@ final class AppendBuffer {
     private int base;
     private int end;
 
-    /** Starts at the end of {@code segment} and takes over its pin. */
+    /** Creates a buffer that appends at the end of {@code segment}. Takes over the caller's pin of that segment. */
     AppendBuffer(final int capacity, final LogSegment segment) {
         this.capacity = capacity;
         bytes = ByteBuffer.allocateDirect(capacity);
@@ -94,7 +98,10 @@ final class AppendBuffer {
         return end - base;
     }
 
-    /** Replaces the memory, which is empty. The old memory is not freed here, because a range read from it may still be in use. */
+    /**
+     * Replaces the memory with a larger buffer; no frames may be waiting. The old memory is not freed here, because a range read from it
+     * may still be in use.
+     */
     private void allocate(final int length) {
         final ByteBuffer allocated = ByteBuffer.allocateDirect(length);
         bytes = allocated;
@@ -138,7 +145,7 @@ final class AppendBuffer {
         return segment.hasHeader() && end - segment.written() <= SHORT_WRITE_BYTES;
     }
 
-    /** Ends the active segment and continues at the start of {@code next}, whose pin it takes over. */
+    /** Ends the active segment and continues at the start of {@code next}. Takes over the caller's pin of {@code next}. */
     synchronized void moveTo(final LogSegment next, final long lastIndex) throws IOException {
         write();
         segment.seal(lastIndex);
@@ -149,9 +156,9 @@ final class AppendBuffer {
     }
 
     /**
-     * Removes the frames from {@code offset} of the active segment on, if none of them was written.
+     * Removes the frames at and after {@code offset} in the active segment, if none of them was written to the file yet.
      *
-     * @return false if some were written: they must be removed from the file
+     * @return false if some frames were already written; the caller must then remove them from the file
      */
     synchronized boolean truncate(final int offset) {
         if (offset < segment.written()) {
@@ -163,7 +170,8 @@ final class AppendBuffer {
     }
 
     /**
-     * Continues at the end of a segment and takes over its pin. Frames that were waiting are discarded.
+     * Continues to append at the end of {@code other}, and takes over the caller's pin of that segment. Frames that were waiting are
+     * discarded.
      *
      * @param other a segment that was cut or is empty
      */

@@ -78,7 +78,7 @@ public final class CommittedFrames {
                 throw e;
             }
         }
-        // Check this after the read: the log reuses a file only after it has removed the segment.
+        // Check after the read that the segment is still in the log. If it is, its file was not reused during the read.
         return isInLog(holder) ? frames : null;
     }
 
@@ -86,7 +86,10 @@ public final class CommittedFrames {
         return holder.sequence() >= log.segments().first().sequence();
     }
 
-    /** Returns the frames in the buffer from {@code fromIndex} to {@code appliedIndex}, or null for none. Moves the position past them. */
+    /**
+     * Returns the frames in the buffer from {@code fromIndex} to {@code appliedIndex}, or null for none. Advances {@code nextIndex} and
+     * {@code nextOffset} past these frames.
+     */
     private @Nullable ByteBuffer take(final int length, final long fromIndex, final long appliedIndex) {
         int from = 0;
         int to = 0;

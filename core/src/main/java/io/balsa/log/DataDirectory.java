@@ -34,8 +34,9 @@ import org.agrona.CloseHelper;
  * </pre>
  *
  * <p>In a new directory, the identity is written first, marked as incomplete. The node then creates the hard state and an empty log, and
- * marks the identity as complete. After a crash in between, the next start begins again; the node has not voted or acknowledged anything
- * yet. Once the identity is complete, a missing file means lost data, and the node does not start.
+ * marks the identity as complete. After a crash between these steps, the next start creates the directory again. This is safe, because the
+ * node has not voted or acknowledged anything yet. Once the identity is complete, a missing file means lost data, and the node does not
+ * start.
  *
  * <p>Threading: one owner. Errors: {@link StorageException} with one line that says what to do.
  */
@@ -51,8 +52,8 @@ public final class DataDirectory implements AutoCloseable {
     private final DiskLock lock;
     private final StorageIdentity identity;
     /**
-     * These files stay open. All nodes write them when they apply the same log entry. If the files were opened only then, a lack of file
-     * descriptors could stop the whole cluster.
+     * The files of this mark and of {@code membershipMark} stay open. All nodes write the membership mark when they apply the same log
+     * entry. If the file were opened only then, a lack of file descriptors could stop the whole cluster.
      */
     private final IndexMark.Writer catchUpMark;
 
@@ -176,16 +177,19 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Finds the origin of a log.
+     * Finds the origin of a log: the random number that identifies the log of this cluster.
      *
      * @param log the recovered log of this directory
-     * @param random provides the number for a new origin; if it returns 0, another leader chooses the origin
+     * @param random provides the number for a new origin; if it returns 0, this node creates no origin and leaves that to a later leader
      */
     public LogOrigin openOrigin(final SegmentedLog log, final LongSupplier random) {
         return new LogOrigin(log, OriginMark.read(disk, path, identity), random, this::noteOrigin);
     }
 
-    /** Records that the log starts again after an index, with the state of a backup. The earlier origin is no longer valid. */
+    /**
+     * Records that the node was restored from a backup, and that its new log starts after {@code index}. The earlier origin is no longer
+     * valid.
+     */
     public void beginAfter(final long index) {
         noteOrigin(new OriginMark(new Origin(Origin.NONE.number(), index, 0), false));
     }
@@ -194,7 +198,8 @@ public final class DataDirectory implements AutoCloseable {
         try {
             OriginMark.write(disk, path, identity, mark);
         } catch (final DiskFullException | FileSystemException e) {
-            // The disk is full or too many files are open. The origin is also in the log, or a leader sends it again.
+            // The disk is full or too many files are open. Ignore the failed write: the origin is also in the log, or a
+            // leader sends it again.
         } catch (final IOException e) {
             throw unusable(path, e);
         }
@@ -218,7 +223,7 @@ public final class DataDirectory implements AutoCloseable {
         mark(catchUpMark, index, 0);
     }
 
-    /** Durably records that the node has caught up. */
+    /** Durably records that the node again has the entries that it had lost. */
     public void caughtUp() {
         mark(catchUpMark, 0, 0);
     }
@@ -449,8 +454,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Makes earlier file names durable. If a process was killed between a rename and the sync, the new names are visible but a power cut
-     * would undo them. All later steps rely on these names.
+     * Syncs the directory, to make the file names from an earlier process durable. If that process was killed between a rename and the
+     * sync, the new names are visible but a power cut would undo them. All later steps rely on these names.
      */
     private static void syncNames(final Disk disk, final Path path) throws IOException {
         disk.syncDirectory(path);

@@ -114,7 +114,7 @@ public final class DirectoryInspector {
         }
     }
 
-    /** Returns the term of an entry, 0 if the log does not contain it. Also works for the index before the log's first entry. */
+    /** Returns the term of an entry, 0 if the log does not contain it. The index may also be the one just before the log's first entry. */
     public static long termAt(final Disk disk, final LogInspection log, final long index) {
         if (index == log.baseIndex()) {
             return log.baseTerm();

@@ -13,7 +13,10 @@ import java.nio.file.Path;
 final class DirectoryOwner {
     private DirectoryOwner() {}
 
-    /** Returns whether node id and cluster id are equal. Ignores the incarnation, which a starting node does not know yet. */
+    /**
+     * Returns whether node id and cluster id are equal. Ignores the incarnation (the random number of the directory), which a starting node
+     * does not know yet.
+     */
     static boolean isSame(final StorageIdentity asked, final StorageIdentity found) {
         return found.clusterId() == asked.clusterId() && found.nodeId() == asked.nodeId();
     }

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Consecutive, undamaged entries in a segment file, as {@link LogSalvage} has found them. There is at least one.
+ * Consecutive, undamaged entries in a segment file, as {@link LogSalvage} has found them. A run has at least one entry.
  *
  * <p>Two logs with the same term at an index are equal up to that index (Raft paper, section 5.3). So runs of different nodes can be
  * joined.
@@ -25,7 +25,7 @@ public final class EntryRun {
 
     /**
      * @param previousTerm term of the entry before the first one. If that term is lost through damage, pass the term of the first entry.
-     *     This is safe: if another log has this term at the previous index, both entries are from the same leader
+     * This is safe: if another log has that term at the previous index, its entry and the first entry of this run are from the same leader
      */
     EntryRun(final Path file, final long previousTerm) {
         this.file = file;
@@ -67,7 +67,10 @@ public final class EntryRun {
                 : Objects.requireNonNull(terms.floorEntry(index)).getValue();
     }
 
-    /** Returns whether the run contains an entry, or begins right after it. Index and term 0 mean the start of the log. */
+    /**
+     * Returns whether the run contains the entry with this index and term, or begins right after that entry. Index and term 0 mean the
+     * start of the log.
+     */
     public boolean touches(final long index, final long term) {
         return index == firstIndex() - 1 ? index == 0 || term == previousTerm : term != 0 && term == termAt(index);
     }

@@ -21,7 +21,7 @@ public final class FrameReader {
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
 
     /**
-     * Reads the next frames to the start of {@link #buffer}. Ends before the first one that is incomplete or damaged.
+     * Reads frames from the file into {@link #buffer}, at offset 0. Stops before the first frame that is incomplete or damaged.
      *
      * @param offset start of a frame in the file
      * @param end end of the frames in the file, exclusive
@@ -57,7 +57,7 @@ public final class FrameReader {
         return buffer;
     }
 
-    /** Returns a part of the same memory, to write it to a file. */
+    /** Returns a range of the memory with the frames as a {@code ByteBuffer}, so that the caller can write it to a file. */
     ByteBuffer bytes(final int from, final int toExclusive) {
         return bytes.clear().limit(toExclusive).position(from);
     }

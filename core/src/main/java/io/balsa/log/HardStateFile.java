@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file with the current term and vote, which a node must never forget (figure 2 of the paper, persistent state).
+ * The file with the current term and vote, which a node must never forget (figure 2 of the Raft paper, persistent state).
  *
  * <p>Each sync writes the state to both slots of a {@link TwoSlotFile}. After a crash, the file holds either the new state or the previous
  * one. The node does not act on the new state until the sync has returned. If both slots are damaged or the file is missing, the node does

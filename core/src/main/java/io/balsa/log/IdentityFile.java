@@ -26,8 +26,8 @@ record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembe
     private static final String NAME = "node.id";
 
     /**
-     * Bit in the format version for {@link #isWitness}. With this bit, older releases reject the directory. They would ignore a separate
-     * field.
+     * The bit of the format version that stores {@link #isWitness}. Older releases reject a directory with this bit, but they would ignore
+     * a new field.
      */
     private static final int WITNESS = 1 << 14;
 
@@ -74,7 +74,8 @@ record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembe
         final StorageIdentity identity =
                 new StorageIdentity(decoder.clusterId(), decoder.nodeId(), decoder.incarnation());
         final boolean complete = decoder.complete() != 0;
-        // An older release wrote no members. The block is then followed by zero bytes, which decode as an empty list.
+        // Older releases did not write the list of members. In their files, zero bytes follow the fixed fields, and
+        // these bytes decode as an empty list.
         final NodeIdentityDecoder.FirstMembersDecoder members = decoder.firstMembers();
         final int[] firstMembers = new int[members.count()];
         for (int i = 0; i < firstMembers.length; i++) {

@@ -79,7 +79,8 @@ final class IndexMark {
         boolean done = false;
         try {
             final Slot slot = newest(file, identity);
-            // Write the same bytes again. A preview of a repair also opens the directory, and must change nothing.
+            // Keep the sequence number, so that the bytes stay the same. The preview of a log repair also runs this
+            // code, and must change nothing.
             final Writer writer = new Writer(file, identity, slot.sequence() - 1);
             writer.write(slot.untilIndex(), slot.untilTerm());
             done = true;
@@ -91,7 +92,7 @@ final class IndexMark {
         }
     }
 
-    /** An open file. The node can set the mark even if the process has no file descriptor and no direct memory left. */
+    /** Keeps the file of a mark open. So the node can set the mark even if the process has no file descriptor and no direct memory left. */
     static final class Writer implements AutoCloseable {
         private final TwoSlotFile file;
         private final StorageIdentity identity;

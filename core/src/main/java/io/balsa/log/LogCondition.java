@@ -30,7 +30,7 @@ final class LogCondition {
         }
     }
 
-    /** Stops all later work. Returns the exception to throw. */
+    /** Marks the log as failed, so that it rejects all later work. Returns the exception that the caller must throw. */
     StorageException fail(final String action, final IOException e) {
         final StorageException exception = new StorageException(
                 "log " + action + " failed: " + e.getMessage()

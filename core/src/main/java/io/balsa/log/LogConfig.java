@@ -4,12 +4,12 @@ package io.balsa.log;
  * Sizes of the log.
  *
  * @param segmentBytes size of a segment file, from {@link #MIN_SEGMENT_BYTES} to {@link #MAX_SEGMENT_BYTES}, a multiple of
- *     {@link SegmentLayout#PAGE_LENGTH}. Segments with another size stay readable. While the log is opened, it needs memory for two
+ *     {@link SegmentLayout#PAGE_LENGTH}. Existing segments of another size stay readable. Recovery at the start needs memory for two
  *     segments
  * @param bufferBytes size of the memory for appended entries that are not written yet, at least {@link #MIN_BUFFER_BYTES}. It grows
  *     for a longer entry. It should hold all entries that are appended during one sync
  * @param maxMappedSegments maximum number of segments that stay open and mapped, at least {@link #MIN_MAPPED_SEGMENTS}. Other segments are
- *     opened when they are read. Segments that readers are using may exceed this limit. The offset index needs memory for all segments,
+ *     opened when they are read. The limit may be exceeded while readers use more segments. The offset index needs memory for all segments,
  *     mapped or not: 0.02% of their size
  */
 public record LogConfig(int segmentBytes, int bufferBytes, int maxMappedSegments) {
@@ -19,7 +19,7 @@ public record LogConfig(int segmentBytes, int bufferBytes, int maxMappedSegments
     public static final int MAX_SEGMENT_BYTES = 1 << 30;
     /** Smallest append buffer. */
     public static final int MIN_BUFFER_BYTES = 4 * 1024;
-    /** Minimum number of mapped segments: the active one, the previous one, the spare, and one for a reader. */
+    /** Minimum number of mapped segments: the active one, the previous one, the prepared next one, and one for a reader. */
     public static final int MIN_MAPPED_SEGMENTS = 4;
     /** Default size of a segment: 64 MiB. */
     public static final int DEFAULT_SEGMENT_BYTES = 64 << 20;
@@ -47,7 +47,7 @@ public record LogConfig(int segmentBytes, int bufferBytes, int maxMappedSegments
         }
     }
 
-    /** Creates sizes with the default number of mapped segments. */
+    /** Creates a configuration with the default number of mapped segments. */
     public LogConfig(final int segmentBytes, final int bufferBytes) {
         this(segmentBytes, bufferBytes, DEFAULT_MAPPED_SEGMENTS);
     }

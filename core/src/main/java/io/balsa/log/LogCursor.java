@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 /**
  * Reads entries in order, without copying them.
  *
- * <p>Threading: one owner. An owner that reads only committed entries may be another thread than the appender. Ownership: {@link #buffer()}
+ * <p>Threading: one owner. If the owner reads only committed entries, it need not be the thread that appends. Ownership: {@link #buffer()}
  * is borrowed until the next call on the cursor. For a cursor from {@link SegmentedLog#newAppenderCursor}, the next append also makes the
  * buffer invalid.
  */

@@ -50,7 +50,7 @@ public final class LogInspector {
     private long lastIndex;
     private long lastTerm;
     private boolean cut;
-    /** Description of the bytes after the entries of the last inspected segment. */
+    /** Text for a damage report: describes the bytes after the valid entries of the last inspected segment. */
     private String foundAtEnd = "";
 
     private LogInspector(
@@ -181,7 +181,7 @@ public final class LogInspector {
         if (!disk.isDirectory(directory)) {
             throw Damage.missing(directory, "nothing");
         }
-        // Read the manifest first: the files then contain at least its durable entries.
+        // Read the manifest before the segments, so that they contain all entries that it records as durable.
         readManifest();
         final List<Path> files = disk.list(directory).stream()
                 .filter(file -> SegmentLayout.sequence(file.getFileName().toString()) >= 0)
@@ -198,7 +198,7 @@ public final class LogInspector {
                     SegmentLayout.sequence(files.get(i).getFileName().toString());
             while (sequence > expected) {
                 reportMissing(expected);
-                // After the last known segment, report one missing file for the whole gap.
+                // If the gap is after the last segment that the manifest lists, report only its first missing file.
                 expected = expected > lastSegment ? sequence : expected + 1;
             }
             inspect(files.get(i), sequence, i == files.size() - 1);
@@ -352,7 +352,7 @@ public final class LogInspector {
         completePrevious(header.firstIndex(), header.previousTerm());
         final SuffixCut pending = SuffixCut.pending(buffer);
         if (pending != null) {
-            // Show the state after the next start, which completes the cut.
+            // Report the log as it will be after the node's next start, which completes this interrupted cut.
             cut = true;
             image.cut(pending.fromOffset());
             durableIndex = Math.min(durableIndex, pending.fromIndex() - 1);
@@ -413,7 +413,7 @@ public final class LogInspector {
     }
 
     /**
-     * Returns the damage after the valid entries of a segment, assuming that it is the last segment. If it is not,
+     * Returns the damage after the valid entries of a segment, assuming that it is the last segment. If another segment follows,
      * {@link #completePrevious} corrects the result.
      */
     private @Nullable FoundDamage tailDamage(final Path file, final DirectBuffer buffer) {
@@ -448,7 +448,7 @@ public final class LogInspector {
                     true);
         }
         if (damage != null) {
-            // The next segment is inspected separately.
+            // Continue from the next header, so that this damage is not reported again for the next segment.
             lastIndex = firstIndex - 1;
             lastTerm = previousTerm;
         }
@@ -462,7 +462,7 @@ public final class LogInspector {
         for (int i = reports.size() - 1; i >= 0; i--) {
             final SegmentReport last = reports.get(i);
             if (last.state() == State.MISSING || (last.state() != State.ACTIVE && last.damage() != null)) {
-                // The missing entries were in this segment.
+                // This segment is already reported as missing or damaged, which explains any missing entries.
                 return;
             }
             if (last.state() == State.ACTIVE) {

@@ -25,17 +25,16 @@ import org.jspecify.annotations.Nullable;
  * <p>The manifest stores three facts that are not in the segments themselves:
  *
  * <ul>
- *   <li>The start of the log. So one durable step can remove a prefix, or replace the log after a snapshot. The number of deleted files
- *       does not matter.
+ *   <li>The start of the log. So one durable write can remove a prefix of any number of files, or replace the log after a snapshot.
  *   <li>The last segment that was created. So recovery notices if that segment is missing.
  *   <li>The last entry that a sync has covered. So recovery can distinguish a torn write from damage: only later entries can be torn.
  * </ul>
  *
- * <p>The first two facts are synced on each change, to both slots of a {@link TwoSlotFile}. The third fact changes with every sync. It is
- * stored in a separate 8-byte <em>word</em> of the file, as the difference from the index in the slots. The word is set after each sync,
- * before the sync is reported. So the value is exact after the process has ended or crashed. After a power cut, the value is about a second
- * old: it comes from the last synced change or {@link #checkpoint}. For later entries, recovery uses {@link TornTail}. The value is never
- * too high, because it is lowered and synced before entries are removed.
+ * <p>Each change of the first two facts is written and synced to both slots of a {@link TwoSlotFile}. The third fact changes with every
+ * sync. It is stored in a separate 8-byte <em>word</em> of the file, as the difference from the durable index that the slots store. The
+ * word is set after each sync, before the sync is reported. So the value is exact after the process has ended or crashed. After a power
+ * cut, the value is about a second old: it comes from the last synced change or {@link #checkpoint}. For later entries, recovery uses
+ * {@link TornTail}. The stored index is never too high, because it is lowered and synced before entries are removed.
  *
  * <pre>
  *   word    high half: CRC32C of the slots' sequence and the index    low half: the index minus the index in the slots
@@ -49,7 +48,7 @@ final class LogManifest implements AutoCloseable {
     /** The name of the file in the log's directory. */
     static final String FILE_NAME = "marker";
 
-    /** The half of the word that holds the increase of the index. */
+    /** Mask for the lower half of the word in {@code note}. That half holds {@code durableIndex - storedIndex}. */
     private static final long RISE_MASK = 0xFFFF_FFFFL;
 
     private final Disk disk;
@@ -72,16 +71,19 @@ final class LogManifest implements AutoCloseable {
 
     private final UnsafeBuffer noteSource = new UnsafeBuffer(ByteBuffer.allocateDirect(2 * Long.BYTES));
     private final FrameChecksum noteChecksum = new FrameChecksum();
-    /** The word that records syncs; null before the first sync. */
+    /** The 8-byte word of the file that stores the durable index after each sync of the log; null before the first sync. */
     private @Nullable DiskWord note;
-    /** Value of the word when the file was opened. */
+    /** Value that the word of {@code note} had when the file was opened. */
     private long foundWord;
-    /** Number of changes of the word. */
+    /** Number of times that {@code note} was set. */
     private long noteCount;
     /** The {@link #noteCount} at the last {@link #checkpoint}. */
     private long savedCount;
 
-    /** Initially true, because the last writes of an earlier process may only be in the page cache. */
+    /**
+     * Whether the file may have writes that are not synced. Initially true, because the last writes of an earlier process may only be in
+     * the page cache.
+     */
     private boolean unforced = true;
 
     private LogManifest(final Disk disk, final StorageIdentity identity, final TwoSlotFile file) {
@@ -163,7 +165,7 @@ final class LogManifest implements AutoCloseable {
                 read(new LogMarkDecoder().wrapAndApplyHeader(record.buffer(), StoredRecord.MESSAGE_OFFSET, header));
             }
         }
-        // From now on, only the fields of the record change.
+        // Zero the buffer once. Later writes set only the fields, so all other bytes stay zero.
         record.clear();
         if (sequence == 0) {
             throw Damage.at(file.path(), 0, "where the log begins and ends", "two slots that fail their checksums");
@@ -176,7 +178,7 @@ final class LogManifest implements AutoCloseable {
         }
     }
 
-    /** Returns whether a word was set after the last write of the slots. */
+    /** Returns whether this value of the 8-byte word is intact and was set after the last write of the slots. */
     private boolean isOfNow(final long word) {
         return word == noteOf(storedIndex + (word & RISE_MASK));
     }
@@ -234,13 +236,13 @@ final class LogManifest implements AutoCloseable {
         }
     }
 
-    /** Returns the value of the word for durable entries up to {@code index}. */
+    /** Returns the value of the 8-byte word which records that all entries up to {@code index} are durable. */
     private long noteOf(final long index) {
         noteSource.putLong(0, sequence, ByteOrder.LITTLE_ENDIAN);
         noteSource.putLong(Long.BYTES, index, ByteOrder.LITTLE_ENDIAN);
         final long checksum = noteChecksum.compute(noteSource, 0, noteSource.capacity());
-        // The difference always fits into 32 bits. The slots are written for each new segment, and one segment cannot
-        // hold that many entries.
+        // The difference index - storedIndex always fits into 32 bits. The slots are written for each new segment, and
+        // one segment cannot hold that many entries.
         return (checksum << Integer.SIZE) | ((index - storedIndex) & RISE_MASK);
     }
 
@@ -289,12 +291,12 @@ final class LogManifest implements AutoCloseable {
         }
     }
 
-    /** Durably lowers the last durable entry, before later entries are removed. The segments stay. */
+    /** Durably lowers the durable index, before later entries are removed. The list of segments does not change. */
     synchronized void cut(final long index) throws IOException {
         cut(lastSegment, index);
     }
 
-    /** Durably lowers the last durable entry and the last segment, before later entries and segments are removed. */
+    /** Durably lowers the durable index and the number of the last segment, before later entries and segments are removed. */
     synchronized void cut(final long segment, final long index) throws IOException {
         // Store the values even if they are unchanged: they may come from an attempt whose sync failed.
         lastSegment = Math.min(lastSegment, segment);
@@ -324,13 +326,14 @@ final class LogManifest implements AutoCloseable {
 
     private void store() throws IOException {
         if (unforced) {
-            // Never write the pages of both slots at the same time: a power cut could tear both.
+            // Sync earlier writes first. If the pages of both slots had unsynced writes, a power cut could tear both.
             file.force();
         }
         storedIndex = durableIndex;
         do {
             sequence++;
-            // Skip a sequence that the old word matches. This can happen if the disk lost a confirmed write.
+            // Skip a sequence number with which the old word in the file would look current. Such a number can exist if
+            // the disk lost a confirmed write of the slots.
         } while (isOfNow(foundWord));
         encode();
         file.writeBoth(record);

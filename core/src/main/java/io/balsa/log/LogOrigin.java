@@ -12,14 +12,14 @@ import org.agrona.MutableDirectBuffer;
  * Keeps the {@link Origin} of this node's log. The origin is first written to the log. Once it is committed, it is also stored in a
  * separate file.
  *
- * <p>A leader whose log has no origin writes one into the first entry of its term. Until that entry is committed, another leader may
- * replace the entry and its origin. After the commit, every log of the cluster has this origin permanently.
+ * <p>If the log of a leader has no origin, the leader writes a new origin into the first entry of its term. Until that entry is committed,
+ * another leader may replace the entry and its origin. After the commit, every log of the cluster has this origin permanently.
  *
  * <p>If nothing is synced ({@link SyncPolicy#NEVER}), a power cut can remove the entry from all logs. A leader that knows the origin then
- * writes it again. Otherwise, new members would not find it.
+ * writes it again. Otherwise, new members would not find the origin in their logs.
  *
- * <p>Older releases ignore origins. If an older release has removed entries from the log, they may have contained an origin that this node
- * does not know.
+ * <p>Older releases ignore origins. If an older release has removed entries from the log, these entries may have contained an origin that
+ * this node does not know.
  *
  * <p>Threading: only the appender. Allocates only if the origin changes.
  */
@@ -55,12 +55,12 @@ public final class LogOrigin {
         final Origin kept = mark.origin();
         noted = kept;
         final Origin found = firstIn(log);
-        // The entry with the origin may be missing after a compaction or a power cut. A power cut can only be the cause
-        // if the log once contained the entry.
+        // A compaction or a power cut may have removed the entry with the origin from the log. But if the origin came
+        // from a snapshot transfer, the log never had that entry, so no power cut removed it.
         final boolean mayBeGone =
                 kept.index() <= log.baseIndex() || (kept.index() > log.lastIndex() && !mark.isAwaited());
-        // The file may name the origin of a different log. A snapshot of that log may never have arrived. Or an older
-        // release, which ignores origins, replaced the log.
+        // The file may name the origin of a different log, for two reasons. A snapshot transfer from that log began but
+        // never ended. Or an older release, which ignores origins, replaced the log.
         final boolean isOfThisLog = kept.number() == found.number() || (!found.isKnown() && mayBeGone);
         isCommitted = kept.isKnown() && isOfThisLog;
         origin = isCommitted ? kept : found;
@@ -70,7 +70,7 @@ public final class LogOrigin {
 
     private static Origin firstIn(final SegmentedLog log) {
         final LogRange range = new LogRange();
-        // If a snapshot has replaced the log since the start, the recovered entries are gone.
+        // Skip indexes that are no longer in the log: a snapshot may have replaced the log after recovery.
         return log.recoveredEntries()
                 .noOpIndexes()
                 .filter(index -> index > log.baseIndex() && index <= log.lastIndex())
@@ -124,7 +124,7 @@ public final class LogOrigin {
         return unseenIndex;
     }
 
-    /** Returns a number that changes whenever the result of another method changes. */
+    /** Returns a counter that grows whenever the origin is set or becomes committed. */
     public int changeCount() {
         return changeCount;
     }
@@ -159,10 +159,11 @@ public final class LogOrigin {
     }
 
     /**
-     * Handles entries from another leader, just before they are written to the log. If they belong to another log than an awaited snapshot,
-     * the snapshot is discarded. It could otherwise match one of these entries by index and term, and be loaded at the next start.
+     * Handles entries that this node received from a leader, just before they are written to the log. If the node awaits a snapshot of a
+     * different log, it discards that snapshot. Otherwise the snapshot could match one of these entries by index and term, and be loaded at
+     * the next start.
      *
-     * @param firstIndex index of the first one; any previous entries from this index on are removed
+     * @param firstIndex index of the first received entry; the log's old entries from this index on are removed
      * @param frames holds the entries from {@code offset} to {@code endOffset}
      */
     public void onEntriesWritten(
@@ -208,8 +209,8 @@ public final class LogOrigin {
     }
 
     /**
-     * Returns whether a member's log has another origin than the snapshot that this node is receiving. Any member with the same origin may
-     * send that snapshot, or a different snapshot.
+     * Returns whether the origin of a member's log differs from the origin of the snapshot that this node is receiving. Any member with the
+     * same origin may send that snapshot, or a different snapshot.
      *
      * @param members committed origin of the member's log, or {@link Origin#NONE}; the result is then false
      */

@@ -42,7 +42,7 @@ public final class LogRange {
         return buffer;
     }
 
-    /** Returns the same memory as a {@code ByteBuffer}, for channel I/O. Its position and limit enclose the range. */
+    /** Returns the memory with the frames as a {@code ByteBuffer}, for channel I/O. Its position and limit enclose the range. */
     public ByteBuffer bytes() {
         return bytes;
     }

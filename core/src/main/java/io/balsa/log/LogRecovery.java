@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A <em>torn tail</em>: bytes that were being written when the node stopped, and were never acknowledged. They can only be at the end
  *       of the last segment; {@link AppendBuffer} explains why. They are always after the last durable entry in the {@link LogManifest}.
- *       {@link TornTail} describes how they look. They are durably set to zero before new entries are appended. So no later recovery
+ *       {@link TornTail} describes how they look. Recovery durably sets them to zero before new entries are appended. So no later recovery
  *       mistakes old bytes for a new entry.
- *   <li>Damage: everything else, such as an invalid acknowledged entry, a missing segment or a segment of another node. A cut there would
- *       silently remove acknowledged entries. So nothing is changed, and the node does not start.
+ *   <li>Damage: everything else, such as an invalid acknowledged entry, a missing segment or a segment of another node. A cut at the damage
+ *       would silently remove acknowledged entries. So nothing is changed, and the node does not start.
  * </ul>
  *
  * <p>Recovery also completes changes that a crash interrupted: a cut, and the removal of files before the first segment.
@@ -43,8 +43,8 @@ final class LogRecovery {
     private final LogConfig config;
     private final OpenSegments open;
     /**
-     * Two images are used in turn. Recovery detects an error at the end of a segment only after it has read the next segment. It then still
-     * needs the previous image.
+     * Holds the segment that is being read; {@code previousImage} holds the segment before it. Recovery detects an error at the end of a
+     * segment only after it has read the next segment. It then still needs the previous image.
      */
     private SegmentImage image = new SegmentImage();
 
@@ -102,7 +102,8 @@ final class LogRecovery {
         if (!disk.isDirectory(directory)) {
             throw Damage.missing(directory, "nothing");
         }
-        // A killed process may have left file names that are not durable yet. The manifest will rely on them.
+        // A killed process may have left file names that are not durable yet. Sync them before the manifest refers to
+        // these files.
         disk.syncDirectory(directory);
         final LogManifest read = LogManifest.open(disk, directory, identity);
         manifest = read;
@@ -114,7 +115,8 @@ final class LogRecovery {
         cutTornTail(last);
         roomToOverwrite = newRoomToOverwrite();
         read.recovered(last.sequence() + (spare == null ? 0 : 1), lastIndex);
-        // Delete leftovers only now: the manifest that excludes them may have been only in the page cache.
+        // Delete the files that do not belong to the log only now, after the manifest was synced. Before that, a power
+        // cut could have restored an older manifest that needs them.
         leftovers.remove(directory.resolve(SegmentLayout.keptName(last.sequence() + 1)));
         for (final Path leftover : leftovers) {
             disk.delete(leftover);
@@ -207,7 +209,7 @@ final class LogRecovery {
     private LogSegment openSegment(final Path path, final long sequence, final int length) throws IOException {
         final LogSegment segment = new LogSegment(open, identity, sequence, new SegmentFile(disk, path, length));
         segment.pin();
-        // Treat it as the spare for now, so that it is closed with the other segments if recovery fails.
+        // Store the segment as the spare for now, so that close() releases it if recovery fails.
         spare = segment;
         return segment;
     }
@@ -220,8 +222,8 @@ final class LogRecovery {
             segment.begin(lastIndex + 1, lastTerm);
             scan.begin(image, lastIndex, lastTerm);
             if (lastIndex == 0) {
-                // A later start with two segments needs memory for both images. If there is too little, report that
-                // now.
+                // Once the log has two segments, each start needs memory for both images. Allocate the second image
+                // now, so that a new node reports a lack of memory at its first start.
                 previousImage.reserve(segment.capacity());
             }
         }
@@ -276,14 +278,15 @@ final class LogRecovery {
             final LogManifest read, final LogSegment segment, final SuffixCut cut, final List<Path> later)
             throws IOException {
         durableIndex = Math.min(durableIndex, cut.fromIndex() - 1);
-        // Write the record again: it may exist only in the page cache.
+        // Write the record of the cut again: it may exist only in the page cache.
         cut.begin(segment);
         read.cut(segment.sequence(), cut.fromIndex() - 1);
         for (int i = later.size() - 1; i > 0; i--) {
             disk.delete(later.get(i));
         }
         if (!later.isEmpty()) {
-            // The segment may be nearly full, and so may the disk. This file becomes the spare.
+            // Keep the first later file for the spare: the cut segment may be nearly full, and the disk may have no
+            // space for a new file.
             SuffixCut.keepOrDelete(
                     disk, later.get(0), directory.resolve(SegmentLayout.keptName(segment.sequence() + 1)));
         }
@@ -322,8 +325,8 @@ final class LogRecovery {
             TornTail.requireTorn(segment.path(), scan, dataEnd);
             final boolean heldEntries = TornTail.wholeEntryBehind(scan, dataEnd) != TornTail.NONE;
             entries.cutBehind(new CutTail(segment.path(), end, dataEnd - end, lastIndex, durableIndex, heldEntries));
-            // Write a record for this cut, too. After a failed sync, the next start would read zeroes that are only in
-            // the page cache. The record makes that start write them again.
+            // Remove the torn tail with a cut record, as in any other cut. If the sync of the zeroes fails, they are
+            // only in the page cache. The next start then finds the record and writes them again.
             final SuffixCut cut = new SuffixCut(lastIndex + 1, end);
             cut.begin(segment);
             cut.finish(segment, dataEnd);
@@ -347,7 +350,7 @@ final class LogRecovery {
                 manifest.close();
             }
         } catch (final IOException e) {
-            // The caller must get the original cause of the failure.
+            // Ignore this error, so that the caller gets the exception that made recovery fail.
             return;
         }
     }

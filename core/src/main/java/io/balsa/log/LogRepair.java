@@ -18,11 +18,12 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repairs a damaged log by cutting it before its first damaged entry. The node can then start and get the missing entries from the others.
+ * Repairs a damaged log by cutting it before its first damaged entry. The node can then start and get the missing entries from the other
+ * nodes.
  *
  * <p>The damage may be outside of the entries: in unused space, or in bytes that should be zero. Such a segment keeps all its entries, and
- * the log continues after it. The newest snapshot may also contain the damaged entries and all earlier ones. The log then begins with the
- * first segment after the damage, and no entry is lost.
+ * the log continues after it. It is also possible that the newest snapshot contains the damaged entries and all earlier ones. The log then
+ * begins with the first segment after the damage, and no entry is lost.
  *
  * <p>Lost entries may have been acknowledged, and other nodes may rely on them. So the repair first records the loss in a mark, see
  * {@link IndexMark#CATCH_UP}. The node votes only after it has again reached the highest index that it may have acknowledged. The repair
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>Damaged files are never written to. If the disk cannot read a page, the page stays unreadable until the whole page is overwritten. The
- * log writes only parts of some pages, so they would stay unreadable.
+ * log often writes only a part of a page, which would not make that page readable again.
  *
  * <p>After a crash during the repair, the log is still damaged, and the repair must run again. The mark never decreases, and moved files
  * stay where they are.
@@ -154,7 +155,10 @@ public final class LogRepair {
                 .orElse(1);
     }
 
-    /** Returns whether the damage affects no entry that the log needs. Without a manifest, entries may be missing at its end. */
+    /**
+     * Returns whether the damage affects no entry that the log needs. The result is false without a manifest, because entries may then be
+     * missing at the end of the log.
+     */
     private static boolean isComplete(final LogInspection usable) {
         return usable.manifestDamage() == null && usable.firstLossy() == null;
     }
@@ -255,7 +259,7 @@ public final class LogRepair {
         return made;
     }
 
-    /** Moves the segments with numbers in a range. */
+    /** Moves the segment files whose numbers are in the given range out of the log. */
     private void move(final long from, final long untilExclusive, final Path removedTo) throws IOException {
         // Move all files, not only the inspected ones. An interrupted cut may have left files that no longer belong to
         // the log.
@@ -297,7 +301,7 @@ public final class LogRepair {
             source.read(SegmentLayout.HEADER_OFFSET, record.bytes());
             final SegmentHeader header =
                     SegmentHeader.decode(record, file, identity, damaged.sequence(), damaged.capacityBytes());
-            // Use the full length, even if the old file was a reused one with less room.
+            // Use the whole file length as the capacity. The old file had a smaller capacity if it was a reused file.
             new SegmentHeader(identity, damaged.sequence(), header.firstIndex(), header.previousTerm(), length)
                     .encode(record);
             final ByteBuffer entries =

@@ -13,8 +13,8 @@ import io.balsa.disk.RoomToOverwrite;
  */
 final class LogRoom {
     /**
-     * Minimum room kept in a segment for the first entries of new leaders. So a cluster with a full disk can still elect a leader. A segment
-     * of the default size has room for 32,768 elections.
+     * Minimum number of bytes that a segment reserves for the entries with which new leaders start their terms. So a cluster with a full
+     * disk can still elect a leader. The reserve in a segment of the default size is enough for 32,768 elections.
      */
     private static final int LEAST_RESERVED_BYTES = 4096;
 
@@ -54,7 +54,7 @@ final class LogRoom {
                 && (tail.room() - reservedBytes >= frameBytes || hasSpare(frameBytes + LEAST_RESERVED_BYTES));
     }
 
-    /** Returns whether there is a segment for a log that starts again. May create a file. */
+    /** Returns whether there is a spare, which a reset of the log needs as its first segment. May create a file. */
     boolean isForNewLog() {
         return hasSpare(0);
     }

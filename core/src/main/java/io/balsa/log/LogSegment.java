@@ -57,7 +57,7 @@ final class LogSegment {
         return open.pin(file);
     }
 
-    /** Releases a pin. The caller must no longer use the memory or file of the segment. Any thread. */
+    /** Releases a pin. Afterwards, the caller must not use the memory or file of the segment. Any thread. */
     void unpin() {
         open.unpin(file);
     }
@@ -114,7 +114,7 @@ final class LogSegment {
      * Writes bytes to the file at {@link #written()}.
      *
      * <p>The rest of the last page is filled with zeroes. In a reused file, a sector could otherwise hold new bytes followed by old bytes.
-     * The zeroes are written first, to the whole page. So after a power cut at any time, each of its sectors is unchanged, or zero, or
+     * The zeroes are written first, to the whole page. So after a power cut at any time, each sector of that page is unchanged, or zero, or
      * holds the new bytes.
      */
     void write(final ByteBuffer source) throws IOException {
@@ -128,7 +128,10 @@ final class LogSegment {
         written = to;
     }
 
-    /** Makes all earlier writes durable, unless the segment was removed. Any thread, pinned or not, at most two at a time. */
+    /**
+     * Makes all earlier writes durable, unless the segment was removed. Any thread may call this without a pin, but at most two threads at
+     * a time.
+     */
     void force() throws IOException {
         final int end = written;
         if (end != forced && pin()) {
@@ -142,9 +145,9 @@ final class LogSegment {
     }
 
     /**
-     * Writes the content of the file again and makes it durable. This includes the header, the entries between two offsets, zeroes up to
-     * the end of the page, and an empty cut record. After a failed sync, the page cache may differ from the disk, and a later sync saves
-     * only bytes that are written again.
+     * Writes the content of the file again and makes it durable. This includes the header, the entries between {@code from} and {@code to},
+     * zeroes up to the end of the page, and an empty cut record. After a failed sync, the page cache may differ from the disk, and a later
+     * sync saves only bytes that are written again.
      *
      * @param image content of the whole file, as it was read
      * @param to end of the entries, exclusive
@@ -152,8 +155,8 @@ final class LogSegment {
     void writeAgain(final ByteBuffer image, final int from, final int to) throws IOException {
         file.file().write(SegmentLayout.HEADER_OFFSET, image.slice(SegmentLayout.HEADER_OFFSET, StoredRecord.LENGTH));
         file.file().write(from, image.slice(from, to - from));
-        // Zero the rest of the page, because the next write relies on that. In a reused file, it may be zero only in
-        // the image.
+        // Zero the rest of the page, because the next write expects zeroes there. A reused file may still have old
+        // bytes there, although the image shows zeroes.
         file.file().writeZeroes(to, SegmentLayout.pageEnd(to) - to);
         writeRecord(SegmentLayout.CUT_OFFSET, new StoredRecord());
     }
@@ -202,7 +205,8 @@ final class LogSegment {
                 throw damaged(i, offset);
             }
             offset += EntryFrame.align(length);
-            // A damaged length leads to a wrong offset. If the log were cut there, part of an entry would remain.
+            // Check that the next entry begins here: a damaged length field leads to a wrong offset. If the log were
+            // cut there, part of an entry would remain.
             if (!begins(i + 1, offset, tail, tailOffset)) {
                 throw damaged(i + 1, offset);
             }
@@ -259,7 +263,7 @@ final class LogSegment {
         return lastIndex;
     }
 
-    /** Returns the end of the entries in the file, exclusive. */
+    /** Returns the offset after the last entry that was written to the file. */
     int written() {
         return written;
     }
@@ -269,13 +273,14 @@ final class LogSegment {
         return written - SegmentLayout.FRAMES_OFFSET;
     }
 
-    /** Returns the mapped file for reading. Only while pinned. */
+    /** Returns the mapped file for reading. The segment must be pinned. */
     UnsafeBuffer buffer() {
         return buffer;
     }
 
     /**
-     * Returns the mapped file as a {@code ByteBuffer}, for channel I/O. Only the appender sets its position and limit. Only while pinned.
+     * Returns the mapped file as a {@code ByteBuffer}, for channel I/O. Only the appender sets its position and limit. The segment must be
+     * pinned.
      */
     ByteBuffer bytes() {
         return file.bytes();

@@ -28,8 +28,8 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Returns how far back from {@code untilIndex} the log fits into {@code bytes}, as the first index of that range. The size is counted
-     * in whole files. The file with {@code untilIndex} is always included.
+     * Returns the lowest index such that the log from there to {@code untilIndex} fits into {@code bytes}. The size is counted in whole
+     * files. The file with {@code untilIndex} is always included.
      *
      * @param untilIndex last index of the range, at most {@code lastIndex() + 1}
      */
@@ -59,15 +59,16 @@ public interface LogStore extends AutoCloseable {
     void appendFrames(long firstIndex, int entryCount, DirectBuffer frames, int offset, int length);
 
     /**
-     * Removes all entries from {@code fromIndex} on, inclusive. They were never committed. The change is durable when the method returns.
+     * Removes all entries from {@code fromIndex} on, inclusive. These entries must not be committed. The change is durable when the method
+     * returns.
      */
     void truncateSuffix(long fromIndex);
 
     /**
-     * Removes entries at the start that a durable snapshot contains. The log may keep some of them, because it removes only whole files.
+     * Removes the oldest entries, which a durable snapshot contains. The log may keep some of them, because it removes only whole files.
      *
      * <p>{@link #firstIndex()} changes at once. {@link #prepare} deletes the files and makes the change durable, step by step. So after a
-     * crash, the log may start earlier again.
+     * crash, some of the removed entries may be in the log again.
      *
      * @param firstIndexToKeep first index that is still needed, at most {@code lastIndex() + 1}; cursors read only from here on
      * @return {@link #firstIndex()}, which is at most {@code firstIndexToKeep} unless it was already higher
@@ -140,8 +141,8 @@ public interface LogStore extends AutoCloseable {
 
     /**
      * Returns whether there is room for this many bytes of frames. Without room, an append fails and the log stops working. So callers that
-     * can reject an entry should check first, and accept entries again once there is room. A small reserve remains for entries that cannot
-     * be rejected. Appender only; may create a file.
+     * can reject an entry should check first, and accept entries again once there is room. The log keeps a small reserve for entries that
+     * cannot be rejected. Appender only; may create a file.
      */
     default boolean canTake(final int bytes) {
         return true;
@@ -153,13 +154,15 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Limits the length of new log files, so that other files still fit on the disk. The function returns the limit in bytes. There is no
-     * limit while the log has only one file, because a log with one file could never be compacted. The function must be safe for all
+     * Limits the length of each new log file, so that other files still fit on the disk. The function returns the limit in bytes. There is
+     * no limit while the log has only one file, because a log with one file could never be compacted. The function must be safe for all
      * threads.
      */
     default void limitNewFiles(final LongSupplier mostBytes) {}
 
-    /** Sets whether the log reuses the files of deleted entries, which is the default. Otherwise it deletes them soon. Any thread. */
+    /**
+     * Sets whether the log reuses the files of deleted entries, which is the default. Otherwise it soon deletes these files. Any thread.
+     */
     default void reuseFiles(final boolean reuse) {}
 
     /** Returns whether there is room for {@link #reset}. Appender only; may create a file. */

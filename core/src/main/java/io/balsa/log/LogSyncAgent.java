@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Two threads may run the agent. If requests are waiting, the second thread starts a sync while the first thread is still busy. A disk
  * can accept the data of one sync while it completes another. So no request waits for an earlier sync that does not cover it. The sync that
- * started later covers more requests. If it ends first, all these requests are durable, and the earlier sync no longer matters.
+ * started later covers more requests. If that sync ends first, all these requests are durable, and the earlier sync no longer matters.
  *
  * <p>With {@link SyncPolicy#NEVER}, the consensus thread does short writes itself, see {@link #isShort}.
  *
@@ -41,7 +41,10 @@ public final class LogSyncAgent implements Agent {
     /** A sync that takes longer counts as slow. Disks usually need a tenth of this time. */
     public static final long SLOW_SYNC_NS = 10_000_000L;
 
-    /** The consensus thread writes only if the last write took at most this long. Otherwise the kernel may be waiting for the disk. */
+    /**
+     * The consensus thread does a write itself only if the previous write took at most this long. A slower write suggests that the kernel
+     * is waiting for the disk.
+     */
     private static final long SHORT_WRITE_NS = 1_000_000L;
 
     private final LogStore log;
@@ -64,7 +67,7 @@ public final class LogSyncAgent implements Agent {
     private volatile long slowSyncNs;
     private volatile long lastSyncNs;
     private volatile long syncStartNs;
-    /** Start of the later one of two concurrent syncs, otherwise 0. */
+    /** If two syncs are running, the start time of the later one; otherwise 0. */
     private long laterStartNs;
 
     private volatile @Nullable Throwable failure;
@@ -99,7 +102,8 @@ public final class LogSyncAgent implements Agent {
 
     /** Wakes a sleeping thread of the agent if a request is not covered by any sync yet. Consensus thread. */
     public void wake() {
-        // The first thread may be awake without a running sync. It then finds the request before it sleeps.
+        // Wake the second thread only if a sync is running. If the first thread is awake but not in a sync, it finds
+        // the request itself before it sleeps.
         if (isDue() && !firstIdle.wake() && syncStartNs != 0) {
             secondIdle.wake();
         }
@@ -146,7 +150,7 @@ public final class LogSyncAgent implements Agent {
         return syncStartNs;
     }
 
-    /** Returns the times of the completed syncs. */
+    /** Returns the durations of the completed syncs. */
     public TimeHistogram syncTimes() {
         return syncTimes;
     }
@@ -199,7 +203,7 @@ public final class LogSyncAgent implements Agent {
 
     /** Returns the last request that a new sync covers, or 0 if the other thread has already started one. */
     private synchronized long begin(final long startNs) {
-        // Read this before the sync: the sync does not cover requests that arrive later.
+        // Read the requested sequence before the sync starts: the sync does not cover requests that arrive later.
         final long sequence = requestedSequence;
         if (failure != null || sequence == begunSequence) {
             return 0;

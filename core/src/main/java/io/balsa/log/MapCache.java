@@ -5,7 +5,7 @@ package io.balsa.log;
  * asks for the same range, and then for the entries after it. So almost no request needs a search. Threading: the appender.
  */
 final class MapCache {
-    /** The offset is not known. */
+    /** Result of a lookup if the cache does not have the offset. */
     static final int NONE = -1;
 
     private long sequence;

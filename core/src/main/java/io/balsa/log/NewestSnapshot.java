@@ -6,8 +6,8 @@ import java.nio.file.Path;
 /**
  * The last entry that a node's newest intact snapshot contains. The log continues from there.
  *
- * <p>The log may begin before the end of the snapshot, but there must be no gap between them. A node publishes a snapshot before it removes
- * the log entries that the snapshot contains. It also publishes a snapshot before it replaces the log with an empty one. So if the
+ * <p>The log may overlap with the snapshot, but there must be no gap between the two. A node publishes a snapshot before it removes the log
+ * entries that the snapshot contains. It also publishes a snapshot before it replaces the log with an empty one. So if the
  * {@link LogManifest} is lost, the snapshot shows which segments belong to the log.
  *
  * @param index index of the entry, 0 if there is no snapshot
@@ -27,12 +27,12 @@ public record NewestSnapshot(long index, long term) {
     }
 
     /**
-     * Makes a log continue from the snapshot. A log that does not contain the snapshot's last entry is replaced with an empty one. In this
-     * case, the snapshot was received from another node, and the node stopped before it replaced the log.
+     * Makes a log continue from the snapshot. A log that does not contain the snapshot's last entry is replaced with an empty one. This
+     * happens if the node received the snapshot from another node, and stopped before it replaced the log.
      *
      * @param log just opened
      * @param dataDirectory the data directory, only for the message
-     * @throws StorageException if the log begins too late
+     * @throws StorageException if entries are missing between the snapshot and the log
      */
     public void join(final SegmentedLog log, final Path dataDirectory) {
         if (!reaches(log.baseIndex())) {

@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>As long as the segment exists, the index needs 8 bytes per {@value #STRIDE} bytes of segment. That is 16 KiB for 64 MiB (0.02%). To
  * find an entry, the log does a binary search, with 11 steps for 64 MiB. It then follows the frames from the offset found. A cursor
- * verifies all entries between two offsets with one checksum. After that, they are in the CPU cache.
+ * verifies all entries between two stored offsets with one checksum. This also loads these entries into the CPU cache.
  *
  * <p>Threading: one thread adds and truncates. Other threads may look up an entry after that thread has published the entry's log index to
  * them.
@@ -49,12 +49,12 @@ final class OffsetIndex {
         if (offset >= nextOffset) {
             slots.putLong(count * Long.BYTES, (long) entry << Integer.SIZE | offset);
             nextOffset = offset + STRIDE;
-            // Release: a thread that sees the new count also sees the slot.
+            // Store with release semantics: a thread that sees the new count also sees the slot.
             COUNT.setRelease(this, count + 1);
         }
     }
 
-    /** Returns the first slot after an entry, or {@link #NONE}. */
+    /** Returns the first slot whose entry is after {@code entry}, or {@link #NONE}. */
     int slotAfter(final int entry) {
         final int slot = slotBefore(entry) + 1;
         return slot < (int) COUNT.getAcquire(this) ? slot : NONE;

@@ -72,7 +72,7 @@ final class OpenSegments {
         void run() throws IOException;
     }
 
-    /** Releases a pin. The caller must no longer use the memory of the file. */
+    /** Releases a pin. Afterwards, the caller must not use the memory of the file. */
     synchronized void unpin(final SegmentFile file) {
         if (file.unpinned() && file.isDiscarded()) {
             close(file);

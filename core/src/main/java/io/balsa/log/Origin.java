@@ -3,9 +3,9 @@ package io.balsa.log;
 import java.util.HexFormat;
 
 /**
- * Identifies a log. It consists of a random number, and the index and term of the entry that contains the number. All logs of a cluster
- * have the same origin. If two origins differ, the cluster was started twice, for example after the data directories of a majority were
- * emptied.
+ * The identity of a log. An origin consists of a random number, and the index and term of the entry that contains the number. All logs of a
+ * cluster have the same origin. If two origins differ, the cluster was created twice, for example after the data directories of a majority
+ * were emptied.
  *
  * @param number the random number, 0 for none
  * @param index index of the entry, 0 without a number

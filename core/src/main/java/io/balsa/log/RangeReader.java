@@ -103,7 +103,7 @@ final class RangeReader {
         }
     }
 
-    /** Releases the last range and clears the cache, because entries are removed. */
+    /** Releases the last range and clears the cache. Called when entries are removed from the log. */
     void forget() {
         cache.clear();
         final LogSegment segment = pinned;

@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
  * Segments that the log no longer needs, and whose files wait to be reused.
  *
  * <p>The order matters. First, the manifest durably records that the log begins after these segments. Only then are their files reused or
- * deleted. After a crash in between, recovery recognizes the files as leftovers. The deletions are not synced. If a power cut brings a file
- * back, it is again recognized as a leftover, because no later segment gets its number.
+ * deleted. After a crash between these two steps, recovery recognizes the files as leftovers that do not belong to the log. The deletions
+ * are not synced. If a power cut brings a file back, it is again recognized as a leftover, because no later segment gets its number.
  *
  * <p>The number of waiting files is at most the number of files in the log. So a log that is regularly compacted to the same size reuses
- * all of them. The disk use is highest directly before a compaction. The waiting files may use only a small part of the free space, because
- * the next snapshot needs space, too.
+ * all its files. The disk use is highest directly before a compaction. The waiting files may use only a small part of the free space,
+ * because the next snapshot needs space, too.
  *
  * <p>Threading: the appender adds segments, and the {@link SegmentAgent} calls {@link #step}. Both may take segments, but not at the same
  * time.
  */
 final class RetiredSegments {
-    /** The waiting files may use at most the free space divided by this number. One file may always wait. */
+    /** The waiting files may use at most the free space divided by this number. One file is kept regardless of the free space. */
     private static final int FREE_PART = 4;
 
     private final Disk disk;
@@ -47,17 +47,17 @@ final class RetiredSegments {
      * @param next the segment that the log begins with from now on
      */
     void add(final LogSegment[] segments, final LogSegment next) {
-        // Set the new first segment before the old segments are visible: the thread that takes them needs it.
+        // Set the new first segment before the old segments are queued: step() needs it to update the manifest.
         first = next;
         waiting.addAll(Arrays.asList(segments));
     }
 
-    /** Sets whether the files may wait to be reused. Any thread. */
+    /** Sets whether the files are kept for reuse instead of being deleted. Any thread. */
     void reuse(final boolean reuse) {
         isReused = reuse;
     }
 
-    /** Returns whether the files may wait. Otherwise, a snapshot needs their space. */
+    /** Returns whether the files are kept for reuse. The result is false while a snapshot needs their space. */
     boolean isReused() {
         return isReused;
     }
@@ -127,7 +127,7 @@ final class RetiredSegments {
         return true;
     }
 
-    /** Takes back a segment that the caller has not changed. */
+    /** Takes back a segment that the caller got from {@code take} and has not changed. */
     void giveBack(final LogSegment segment) {
         reusable.add(segment);
     }

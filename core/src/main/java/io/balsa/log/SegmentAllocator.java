@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Creates segment files in advance, so that later writes need no disk space and change no metadata. The allocator reuses the file of an old
  * segment if there is one, see {@link StaleSectors}. Otherwise, it creates a file and fills it with zeroes.
  *
- * <p>The next file, the spare, is prepared in steps: two bytes of the spare for each byte of new entries. So it is ready when the active
- * segment is half full, and the change to the next segment needs no system call. Steps are short, so that the disk is soon free for a sync.
- * They get longer if the log grows faster. An unfinished spare has a temporary file name, or still has the name of the old segment.
+ * <p>The next file, the spare, is prepared in steps: for each byte of new entries, the allocator prepares two bytes of the spare. So the
+ * spare is ready when the active segment is half full, and the change to the next segment needs no system call. Steps are short, so that
+ * the disk is soon free for a sync. The steps get longer if the log grows faster. An unfinished spare has a temporary file name, or still
+ * has the name of the old segment.
  *
  * <p>If the spare cannot be created, the allocator tries again later. The cause may be a full disk, a quota or too many open files. No
  * entry depends on the spare yet, and the log keeps working until it needs the spare. Only a failed sync stops the log, and only if the
@@ -33,11 +34,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: safe for all threads. The {@link SegmentAgent} calls {@link #step}, and the appender calls the other methods.
  */
 final class SegmentAllocator {
-    /** Smallest step: about one millisecond of work. A multiple of the unit of {@link StaleSectors}. */
+    /** Fewest bytes that one step prepares: about one millisecond of work. A multiple of the {@link StaleSectors} work unit. */
     private static final int LEAST_STEP_BYTES = 2 * StaleSectors.BYTES_PER_PAGE;
-    /** Largest step. It equals the largest sync with the default settings, so that the spare is ready in time even under full load. */
+    /** Most bytes that one step prepares: as many as the largest sync with default settings, so the spare keeps up under full load. */
     private static final int MOST_STEP_BYTES = LogConfig.DEFAULT_BUFFER_BYTES;
-    /** Number of steps to skip after a failure. They take some seconds on an idle node, and a fraction of a second under load. */
+    /** Number of steps to skip after a failure. The pause lasts some seconds on an idle node, and less than a second under load. */
     private static final int STEPS_BEFORE_RETRY = 32;
 
     private final Disk disk;
@@ -54,13 +55,13 @@ final class SegmentAllocator {
     private int usualBytes;
     private long nextSequence;
     private volatile @Nullable LogSegment spare;
-    /** The last segment that the log has taken, null if it was removed: see {@link #isNextAllowed}. */
+    /** The last spare that was handed to the log, or null after a cut: see {@link #isNextAllowed}. */
     private volatile @Nullable LogSegment taken;
 
     private @Nullable DiskFile unfinished;
     /** Whether the unfinished file is a reused one. */
     private boolean isReused;
-    /** Whether the unfinished file already has its disk space, see {@link #remove}. */
+    /** Whether the unfinished file was kept from a cut, and so already has its disk space; see {@link #remove}. */
     private boolean isKeptFromCut;
 
     private volatile int laidBytes;
@@ -69,7 +70,7 @@ final class SegmentAllocator {
 
     private int stepsUntilRetry;
 
-    /** @param roomToOverwrite only this object uses it */
+    /** @param roomToOverwrite checks the free space on copy-on-write file systems; not shared with other objects */
     SegmentAllocator(
             final Disk disk,
             final Path directory,
@@ -90,13 +91,13 @@ final class SegmentAllocator {
         usualBytes = segmentBytes;
     }
 
-    /** Returns the object that limits new files. */
+    /** Returns the object that decides whether there is enough free space for a new file. */
     RoomToOverwrite roomToOverwrite() {
         return roomToOverwrite;
     }
 
     /**
-     * Sets how the log continues.
+     * Sets the next segment of the log.
      *
      * @param sequence number of the next segment
      * @param found the next segment, pinned, if it already exists; otherwise null
@@ -108,7 +109,7 @@ final class SegmentAllocator {
 
     /**
      * Does one step to prepare the spare, if necessary. If free space is short, it first deletes the files that wait to be reused. A
-     * snapshot may need their space. On a copy-on-write file system, the log may also need it to overwrite files.
+     * snapshot may need their space. On a copy-on-write file system, the log may also need that space to overwrite files.
      *
      * @param usedBytes used bytes of the active segment
      * @return whether a step was done
@@ -120,7 +121,7 @@ final class SegmentAllocator {
         if (isSpareReady() || !isNextAllowed() || (refusal != null && --stepsUntilRetry > 0)) {
             return false;
         }
-        // After a failure, the appender may be waiting for the whole segment.
+        // After a failure, prepare the whole spare, not only a part of it: the appender may already need it.
         final long missingBytes = missingBytes(refusal != null ? segmentBytes : usedBytes);
         if (missingBytes <= 0) {
             return false;
@@ -129,7 +130,7 @@ final class SegmentAllocator {
         return true;
     }
 
-    /** Returns whether {@link #step} has work to do. After a failure, it only retries from time to time. */
+    /** Returns whether {@link #step} has work to do. False after a failure: {@code step} then retries only from time to time. */
     boolean isStepDue(final long usedBytes) {
         return !isSpareReady() && refusal == null && missingBytes(usedBytes) > 0 && isNextAllowed();
     }
@@ -178,8 +179,8 @@ final class SegmentAllocator {
         final int needed = SegmentLayout.fileLength(frameBytes);
         if (needed > segmentBytes) {
             if (isKeptFromCut && unfinished != null) {
-                // Finish the kept file first. The disk may have no space for a longer file, and the first entry of the
-                // next leader needs room.
+                // First finish the file that a cut has kept. The disk may have no space for a longer file, and the
+                // first entry of the next leader needs room.
                 refusal = null;
                 laySpare();
             }
@@ -246,8 +247,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Durably makes a segment the last one. Updates the manifest first, then removes the spare and all later segments. Both steps happen in
-     * one call, because the next spare gets the number of the first removed segment.
+     * Durably makes a segment the last one of the log. Updates the manifest first, then removes the spare and all later segments. Both
+     * steps happen in one call, because the next spare gets the number of the first removed segment.
      *
      * @param sequence number of the segment
      * @param lastIndex last index that the segment keeps
@@ -264,7 +265,7 @@ final class SegmentAllocator {
         final Path next = directory.resolve(SegmentLayout.fileName(nextSequence));
         nextSequence = sequence + 1;
         if (disk.exists(next)) {
-            // The file may exist even if it could not be opened.
+            // The file of the spare may exist even if spare is null, because opening the file may have failed.
             remove(next, 0);
         }
         for (int i = later.length - 1; i >= 0; i--) {
@@ -276,9 +277,9 @@ final class SegmentAllocator {
     }
 
     /**
-     * Deletes a file that a cut has removed, but keeps the longest file for the next spare. The log has already promised room for the
-     * entries that replace the removed ones. If the disk is full, another program could take the space of a deleted file, and that room
-     * would be lost. The spare gets the length of the file, and is filled with zeroes as usual.
+     * Deletes the file of a segment that a cut has removed. The longest of these files is kept instead, for the next spare. The log has
+     * already promised room for the entries that replace the removed ones. If the disk is full, another program could take the space of a
+     * deleted file, and that room would be lost. The spare gets the length of the kept file, and is filled with zeroes as usual.
      */
     private void remove(final Path file, final int capacity) throws IOException {
         if (unfinished != null && capacity <= segmentBytes) {
@@ -461,7 +462,7 @@ final class SegmentAllocator {
             manifest.segmentMade(nextSequence);
             done = true;
         } catch (final FileSystemException e) {
-            // The directory could not even be opened, so no sync failed.
+            // The directory could not be opened, so no sync has failed, and a retry is safe.
             refused(e);
             return;
         } finally {
@@ -482,7 +483,7 @@ final class SegmentAllocator {
                 file.close();
                 disk.delete(file.path());
             } catch (final IOException e) {
-                // The name of the file marks it as unfinished or old, so the next start or attempt deletes it.
+                // The file's name marks it as unfinished or old, so the next start or attempt deletes the file.
                 return;
             }
         }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SegmentCursor implements LogCursor {
     private final SegmentedLog log;
-    /** Null unless the owner is the appender. */
+    /** The append buffer; null unless this cursor belongs to the appender. */
     private final @Nullable AppendBuffer tail;
 
     private final FrameChecksum checksum = FrameChecksum.forColdBytes();
@@ -35,8 +35,8 @@ final class SegmentCursor implements LogCursor {
     private int nextOffset;
 
     /**
-     * Last index that is known to be committed. Such entries cannot change, and they are in the segment's memory if they begin before
-     * {@link #knownEnd}.
+     * Last index that is known to be committed. Entries up to this index cannot change. They are in the segment's memory if they begin
+     * before {@link #knownEnd}.
      */
     private long knownIndex;
 
@@ -87,7 +87,8 @@ final class SegmentCursor implements LogCursor {
         if (nextIndex > checkedIndex) {
             check(lastIndex);
         }
-        // Read each field once: the next offset then depends only on the length of this entry.
+        // Copy the fields into local variables, for speed: the computation of the next offset then depends only on the
+        // length of this entry.
         final long index = nextIndex;
         final int offset = nextOffset;
         final UnsafeBuffer memory = memoryOf(offset);
@@ -103,7 +104,7 @@ final class SegmentCursor implements LogCursor {
         return true;
     }
 
-    /** Returns the append buffer if the frame at an offset of the segment is read from there. This can change with each append. */
+    /** Returns the append buffer if the frame at this segment offset is read from that buffer. The result can change with each append. */
     private @Nullable AppendBuffer tailWith(final int offset) {
         return tail != null && tail.segment() == segment && offset >= tail.base() ? tail : null;
     }
@@ -204,8 +205,8 @@ final class SegmentCursor implements LogCursor {
         }
         segment = found;
         buffer = found.buffer();
-        // Allocate now: the cursor may allocate only at the start of a segment. The first checksum may come much later,
-        // if the first entries are read from the append buffer.
+        // Let the checksum allocate its objects now: the cursor may allocate only when it moves to another segment. The
+        // first checksum may come much later, if the first entries are read from the append buffer.
         checksum.prepare(buffer);
         if (found.lastIndex() == LogSegment.OPEN) {
             // The search for the entry reads the mapping, so write the waiting frames first.

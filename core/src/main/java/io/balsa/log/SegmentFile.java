@@ -47,8 +47,8 @@ final class SegmentFile {
         boolean done = false;
         try {
             final DiskMapping mapped = opened.map(capacity);
-            // Use a separate buffer: the appender changes its position and limit, while other threads duplicate the
-            // original one.
+            // Give the appender its own duplicate, because it changes the position and limit. Other threads duplicate
+            // the mapped buffer itself, so that buffer must not change.
             bytes = mapped.buffer().duplicate();
             buffer.wrap(mapped.buffer());
             mapping = mapped;
@@ -71,7 +71,8 @@ final class SegmentFile {
         try {
             opened.close();
         } catch (final IOException e) {
-            // Nothing is lost: a file is closed only if its bytes are durable or no longer needed.
+            // Ignore the error. No data is lost, because a file is closed only if its bytes are durable or no longer
+            // needed.
             return;
         }
     }
@@ -102,7 +103,7 @@ final class SegmentFile {
         return lastUse;
     }
 
-    /** Prevents new pins; returns whether there are none left. */
+    /** Prevents new pins; returns whether the file has no pins left. */
     boolean discarded() {
         final boolean before = discarded;
         discarded = true;
@@ -126,17 +127,17 @@ final class SegmentFile {
         return index;
     }
 
-    /** Returns the memory of the file. Only while pinned. */
+    /** Returns the memory of the file. The file must be pinned. */
     UnsafeBuffer buffer() {
         return buffer;
     }
 
-    /** Returns the same memory as a {@code ByteBuffer}, for channel I/O. Only while pinned. */
+    /** Returns the memory of the file as a {@code ByteBuffer}, for channel I/O. The file must be pinned. */
     ByteBuffer bytes() {
         return bytes;
     }
 
-    /** Returns the open file. Only while pinned. */
+    /** Returns the open file, which must be pinned. */
     DiskFile file() {
         return Objects.requireNonNull(file, "segment is not open");
     }

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param sequence number of the segment, as in the file name; numbers start at 1 and have no gaps
  * @param firstIndex log index of the first entry
  * @param previousTerm term of the entry before the first one, 0 if there was none
- * @param capacity end of the room for entries. This is the end of the file, unless the checksums of {@link StaleSectors} follow
+ * @param capacity offset at which the room for entries ends. This is the end of the file, unless the checksums of {@link StaleSectors}
+ *     follow
  */
 record SegmentHeader(StorageIdentity identity, long sequence, long firstIndex, long previousTerm, int capacity) {
     /** Writes the header to a record. */

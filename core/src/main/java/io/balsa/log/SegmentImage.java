@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Reads whole segments into memory, one after another. Sectors that were never written are returned as zeroes.
  *
  * <p>A reused file still holds sectors of an earlier segment. This class sets these sectors to zero, so that no other class needs to know
- * about {@link StaleSectors}. It clears only sectors after the last entry. A complete entry is valid, even if one of its sectors equals the
- * old content by chance.
+ * about {@link StaleSectors}. It clears only sectors after the last entry. So a complete entry stays valid, even if one of its sectors
+ * equals the old content by chance.
  *
  * <p>The class reads the file instead of mapping it. For a single pass over a log, page faults cost several times as much as reads and
  * checksums together. And if the disk fails, a read throws an exception, while access to a mapping crashes the process.
@@ -28,7 +28,7 @@ final class SegmentImage implements AutoCloseable {
     private ByteBuffer memory = NOTHING;
     /** Starts at a page boundary. With other start addresses, AMD processors copy whole pages at a quarter of the speed. */
     private ByteBuffer bytes = memory;
-    /** The whole file. For a reused file, this includes the checksums, which do not belong to the segment. */
+    /** The whole file. A reused file ends with the checksums of its old sectors, which are not part of the segment. */
     private final UnsafeBuffer file = new UnsafeBuffer(bytes);
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
@@ -37,7 +37,7 @@ final class SegmentImage implements AutoCloseable {
     /** Reads the first {@code length} bytes of a file and returns the segment in them. */
     DirectBuffer read(final DiskFile source, final int length) throws IOException {
         reserve(length);
-        // For a heap buffer, Java allocates a direct buffer of the same length.
+        // Read into a heap buffer in small steps: Java allocates a temporary direct buffer as long as each read.
         final int step = bytes.isDirect() ? length : HEAP_STEP_BYTES;
         for (int from = 0; from < length; from += step) {
             source.read(from, bytes.clear().limit(Math.min(length, from + step)).position(from));
@@ -64,7 +64,10 @@ final class SegmentImage implements AutoCloseable {
         }
     }
 
-    /** Allocates direct memory, or heap memory if the limit for direct memory is reached. When a node starts, its heap is almost empty. */
+    /**
+     * Allocates direct memory, or heap memory if the limit for direct memory is reached. The heap usually has room, because it is almost
+     * empty when a node starts.
+     */
     private static ByteBuffer allocate(final int length) {
         try {
             return ByteBuffer.allocateDirect(length);
@@ -89,7 +92,7 @@ final class SegmentImage implements AutoCloseable {
         return buffer.capacity() < file.capacity();
     }
 
-    /** Clears the sectors after an offset that still have their old content. The offset is the end of the entries. */
+    /** Sets the sectors that still have their old content to zero. Starts at {@code from}, the end of the entries. */
     void zeroStale(final int from) {
         if (!isReused()) {
             return;

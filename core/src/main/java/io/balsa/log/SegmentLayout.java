@@ -18,11 +18,11 @@ import org.agrona.BitUtil;
  *   |<------------------------------------------------ capacity ----------------------------------------------------->|
  * </pre>
  *
- * <p>The header and the record of a cut have separate sectors, so a torn write of one does not affect the other. They also have a separate
- * page, so that writing entries never rewrites them. A segment whose header is still zero is a spare. All numbers are little-endian.
+ * <p>The header and the record of a cut have separate sectors, so a torn write of one does not affect the other. Their page holds no
+ * entries, so that writing entries never rewrites them. A segment whose header is still zero is a spare. All numbers are little-endian.
  *
- * <p>A reused file has a record in the third sector, and the checksums of its old sectors after the capacity. After the entries, only the
- * rest of the page is zero; {@link StaleSectors} describes what follows.
+ * <p>In a reused file, a record in the third sector marks the file as reused. The checksums of its old sectors start at the offset
+ * {@code capacity}. After the entries of such a file, only the rest of the page is zero; {@link StaleSectors} describes what follows.
  */
 final class SegmentLayout {
     /** Size of the header page. Segment sizes are a multiple of it. */
@@ -33,7 +33,7 @@ final class SegmentLayout {
     static final int HEADER_OFFSET = 0;
     /** Offset of the record for an unfinished cut. */
     static final int CUT_OFFSET = 512;
-    /** Offset of the record in a reused file. */
+    /** Offset of the record that marks a file as reused. */
     static final int REUSE_OFFSET = 1024;
     /** Size of the unit that a disk writes completely or not at all. Some disks have larger units, none has smaller ones. */
     static final int SECTOR_LENGTH = StoredRecord.LENGTH;
@@ -51,7 +51,10 @@ final class SegmentLayout {
         return BitUtil.align(offset, PAGE_LENGTH);
     }
 
-    /** Returns the shortest file length with room for this many bytes of frames, plus the checksums of a reused file. */
+    /**
+     * Returns the shortest file length with room for this many bytes of frames, even if the file is reused and so also holds sector
+     * checksums.
+     */
     static int fileLength(final int frameBytes) {
         int length = pageEnd(FRAMES_OFFSET + frameBytes);
         while (StaleSectors.capacity(length) - FRAMES_OFFSET < frameBytes) {

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments of a log, in order. There is at least one, and only the last one grows.
+ * The segments of a log, in order. There is at least one segment, and only the last one grows.
  *
  * <p>Threading: only the appender changes the list. Any thread may read it, and sees the state before or after a change.
  */
@@ -81,7 +81,7 @@ final class SegmentList {
     private static int positionOf(final LogSegment[] current, final long index) {
         int low = 0;
         int high = current.length - 1;
-        // Most reads are near the end.
+        // Try the last segment first, because most reads are near the end of the log.
         if (current[high].firstIndex() <= index) {
             return high;
         }

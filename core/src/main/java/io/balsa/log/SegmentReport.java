@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstTerm term of the first entry, 0 if there is none
  * @param lastTerm term of the last entry, 0 if there is none
  * @param usedBytes end of the last valid entry in the file
- * @param capacityBytes size of the file, without the checksums in a reused one
+ * @param capacityBytes size of the file, without the sector checksums at the end of a reused file
  * @param damage the first damage found, or null
  */
 public record SegmentReport(
@@ -52,7 +52,7 @@ public record SegmentReport(
     public enum State {
         /** The segment is before the start of the log, and waits to be reused or deleted. */
         LEFTOVER,
-        /** The next segment has entries, too. */
+        /** The segment is complete, because the next segment already has entries. */
         FULL,
         /** The last segment that has entries. It may end with the bytes of an unfinished write. */
         ACTIVE,

@@ -58,8 +58,8 @@ final class SegmentScan {
     }
 
     /**
-     * Returns whether the entries are followed by a complete entry with the wrong index or term, which is damage. An entry with the right
-     * index and term may become complete when the unwritten sectors are set to zero. That entry counts as a torn write.
+     * Returns whether the valid entries are followed by a complete entry with the wrong index or term, which is damage. An entry with the
+     * right index and term may become complete when the unwritten sectors are set to zero. That entry counts as a torn write.
      */
     boolean endsBeforeAnother() {
         return isFrame(end) && !follows();
@@ -73,8 +73,8 @@ final class SegmentScan {
     /**
      * Returns whether a complete frame begins at an offset, with an index in the given range.
      *
-     * <p>The range makes this check fast enough for every offset of a large segment. With only a lower limit, half of all offsets in random
-     * data would pass and need a checksum. That would take hours.
+     * <p>The range makes this check fast enough for every offset of a large segment. With only a lower limit for the index, half of all
+     * offsets in random data would pass and need a checksum. These checksums would take hours.
      */
     boolean isFrameOf(final long leastIndex, final long mostIndex, final int at) {
         return canBeEntry(buffer, at, leastIndex, mostIndex) && isFrame(at);

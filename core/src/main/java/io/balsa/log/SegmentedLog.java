@@ -137,7 +137,7 @@ public final class SegmentedLog implements LogStore {
 
     @Override
     public void limitNewFiles(final LongSupplier mostBytes) {
-        // A log of one segment cannot become shorter, so it always gets a second one.
+        // A log of one segment cannot be compacted, so it may always create a second segment.
         allocator
                 .roomToOverwrite()
                 .limitNewFiles(() -> segments.all().length > 1 ? mostBytes.getAsLong() : Long.MAX_VALUE);
@@ -235,7 +235,7 @@ public final class SegmentedLog implements LogStore {
     }
 
     private void roll(final long firstIndex, final int frameBytes) throws IOException {
-        // Write first, then create the next file: only the last file may be without a header.
+        // Write this segment before creating the next file: only the last file may be without a header.
         tail.write();
         final LogSegment next = allocator.take(frameBytes);
         next.begin(firstIndex, lastTerm);
@@ -286,7 +286,7 @@ public final class SegmentedLog implements LogStore {
         if (segment == tail.segment() && tail.truncate(tail.offsetOf(fromIndex))) {
             return;
         }
-        // The entry and all earlier entries begin in the file.
+        // The entry at fromIndex starts in the part that is already written to the file, not in the append buffer.
         segment.pin();
         final int offset = segment.offsetOf(fromIndex, segment.buffer(), segment.capacity());
         cutWritten(segment, new SuffixCut(fromIndex, offset));
@@ -328,7 +328,7 @@ public final class SegmentedLog implements LogStore {
             throw new IllegalArgumentException("not the last entry of a snapshot: index=" + index + ", term=" + term
                     + ", baseIndex=" + baseIndex());
         }
-        // Write first, as at the end of a segment: only the last file may be without a header.
+        // Write the active segment before creating the next file: only the last file may be without a header.
         flush();
         final LogSegment next = allocator.take(0);
         next.begin(index + 1, term);
@@ -342,7 +342,7 @@ public final class SegmentedLog implements LogStore {
         });
     }
 
-    /** Like {@link #reset}, but keeps the only file of an empty log and so needs no disk space. After a crash, the old start may remain. */
+    /** Like {@link #reset}, but needs no disk space: it keeps the only file of an empty log. A crash may leave the old first index. */
     void restart(final long index, final long term) {
         alone("restart", index, baseIndex -> {
             allocator.restart(segments.last(), baseIndex, term);
@@ -405,9 +405,9 @@ public final class SegmentedLog implements LogStore {
 
     private void forceAll() throws IOException {
         condition.requireUsable();
-        // Read this before the write: the sync need not cover entries that are published later.
+        // Read the last index before the write: the sync may miss entries that are published later.
         final long covered = (long) LAST_INDEX.getAcquire(this);
-        // The appender may end and compact this segment meanwhile, so the list of segments may no longer have it.
+        // Sync the segment that write() returns: a compaction may have removed it from the list of segments meanwhile.
         tail.write().force();
         manifest.synced(covered);
     }

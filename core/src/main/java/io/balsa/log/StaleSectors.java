@@ -28,8 +28,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +---------------+--------------------+------------------+----------------------+
  * </pre>
  *
- * <p>The checksums themselves are not protected. If one is damaged, its sector looks written. Recovery then reports it as damage, like any
- * other written sector after the last entry.
+ * <p>The checksums themselves are not protected. If a checksum is damaged, its sector looks as if it was newly written. Recovery then
+ * reports that sector as damage, like any other written sector after the last entry.
  *
  * <p>Threading: one owner at a time.
  */
@@ -41,7 +41,7 @@ final class StaleSectors {
     static final ByteOrder BYTE_ORDER = ByteOrder.LITTLE_ENDIAN;
 
     private static final int BYTES_PER_READ = 32 * 1024;
-    /** Memory used outside the heap: for sectors and for one page of checksums. */
+    /** Bytes used outside the heap: a buffer for the sectors that are read, and one page of checksums. */
     static final int MEMORY_BYTES = BYTES_PER_READ + SegmentLayout.PAGE_LENGTH;
 
     private final ByteBuffer sectorBytes = ByteBuffer.allocateDirect(BYTES_PER_READ);
@@ -99,7 +99,8 @@ final class StaleSectors {
             try {
                 file.read(at, sectorBytes.clear().limit(length));
             } catch (final IOException e) {
-                // The content is no longer needed: the caller creates a new file instead.
+                // Ignore the read error: the old content is no longer needed, and the caller creates a new file
+                // instead.
                 return false;
             }
             // This work is not urgent. Let other threads run first, such as a thread whose sync has just ended.
@@ -112,7 +113,7 @@ final class StaleSectors {
         return true;
     }
 
-    /** Durably turns a file into a spare after all its checksums were stored. Only the rename remains. */
+    /** Durably turns a file into a spare after all its checksums were stored. Afterwards, the caller only has to rename the file. */
     void seal(final DiskFile file, final int fileLength) throws IOException {
         final StoredRecord record = new StoredRecord();
         new ReusedFileEncoder()

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * Removes all entries of a segment after an offset. Even after a crash, either all of them are removed or none.
  *
  * <p>The cut needs a record on disk. After a crash, removed entries and their replacements must never be next to each other. Removed
- * entries still have valid checksums, and a replacement may have a lower term (figure 8 of the paper). So neither index nor term would
- * reveal a removed entry after a new one. Also, an interrupted cut must not look like damage in the middle of the log. So the cut has three
- * steps, each durable before the next:
+ * entries still have valid checksums, and a replacement may have a lower term (figure 8 of the Raft paper). So if a removed entry followed
+ * a new entry, recovery could not detect that by index or term. Also, an interrupted cut must not look like damage in the middle of the
+ * log. So the cut has three steps, each durable before the next:
  *
  * <ol>
  *   <li>Write the record "cut from here" to the header page of the segment.
- *   <li>Lower the last durable entry in the manifest, delete all later segments and set the removed bytes to zero.
+ *   <li>Lower the durable index in the manifest, delete all later segments and set the removed bytes to zero.
  *   <li>Set the record to zero.
  * </ol>
  *

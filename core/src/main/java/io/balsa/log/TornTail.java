@@ -11,11 +11,11 @@ import org.agrona.DirectBuffer;
  *
  * <p>Before the write, the file contained zeroes. In a reused file, {@link SegmentImage} returns the old sectors as zeroes. After a torn
  * write, any pieces of the data may be on the disk, and the other pieces are zero. So if an incomplete entry has a zero piece, it is torn.
- * Complete entries after it prove nothing, because one write contains many entries. An entry is damaged if its checksum is wrong, none of
- * its pieces is zero, and a complete entry follows it.
+ * Complete entries after it do not prove damage, because they may be part of the same interrupted write. An entry is damaged if its
+ * checksum is wrong, none of its pieces is zero, and a complete entry follows it.
  *
  * <p>A piece has {@link #PIECE_LENGTH} bytes, which is less than a sector. A disk writes whole sectors, but Linux allows changes to a page
- * while the disk reads it from memory. So a sector can contain only part of the next entries, in units of a cache line.
+ * while the disk reads it from memory. So the disk may store a sector in which only some cache lines already hold the new entries.
  *
  * <p>These rules apply only to entries that are not yet durable according to the {@link LogManifest}. One case stays ambiguous: an entry
  * that was acknowledged after the manifest was last synced, less than a second before the power cut. Damage to such an entry looks like a

@@ -28,7 +28,8 @@ import java.nio.file.Path;
  * because slot 0 is then the only copy.
  *
  * <p>A slot that could not be read is written as a whole page. For slot 1, this also sets the {@link #word} to zero. For a write of less
- * than a page, the kernel would first read the page, and that read would fail again. So read both slots before the first write.
+ * than a page, the kernel would first read the page, and that read would fail again. The caller must read both slots before the first
+ * write, so that this class knows which slot is unreadable.
  *
  * <p>Threading: one caller at a time, plus one thread that syncs. Errors: {@link IOException} with the name of the file.
  */
@@ -41,7 +42,7 @@ final class TwoSlotFile implements AutoCloseable {
     static final int LENGTH = SLOTS * SLOT_LENGTH;
 
     private static final int NONE = -1;
-    /** Offset of the word, at the end of slot 1, after the longest record. */
+    /** Offset of the 8-byte value that {@code word} returns: at the end of slot 1, after the longest record. */
     private static final long WORD_OFFSET = LENGTH - Long.BYTES;
 
     private final DiskFile file;
@@ -153,7 +154,7 @@ final class TwoSlotFile implements AutoCloseable {
         return file.word(WORD_OFFSET);
     }
 
-    /** Returns the last value of {@link #word}, or 0 if its page was lost. */
+    /** Returns the last value of {@link #word}, or 0 if the disk cannot read its page. */
     long readWord() throws IOException {
         final ByteBuffer bytes = ByteBuffer.allocateDirect(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         try {

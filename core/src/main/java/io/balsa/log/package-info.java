@@ -10,7 +10,8 @@
  * <ul>
  *   <li>A <em>segment</em> is one file of the log. The <em>active</em> segment is the last one with entries, and the <em>spare</em> is the
  *       prepared file for the next one.
- *   <li>The <em>manifest</em> is the small file {@code marker}. It records which segments belong to the log and how many entries are durable.
+ *   <li>The <em>manifest</em> is the small file named {@code marker}. It records which segments belong to the log and how many entries are
+ *       durable.
  *   <li>To <em>cut</em> the log is to remove its last entries.
  *   <li>A <em>torn</em> write is one that a power cut interrupted.
  * </ul>
@@ -25,19 +26,19 @@
  * ({@link io.balsa.log.NewestSnapshot}).
  *
  * <p>A new file is expensive, because it must first be filled with zeroes. These zeroes show recovery which sectors were never written. To
- * avoid this cost, the log reuses old files without clearing them. It stores checksums of their old sectors instead
+ * avoid the cost of the zeroes, the log reuses old files without clearing them. It stores checksums of their old sectors instead
  * ({@link io.balsa.log.StaleSectors}), which need one byte for each 128 bytes. For recovery, {@link io.balsa.log.SegmentImage} returns each
  * unchanged sector as zeroes. An old entry cannot be mistaken for a new entry, because its index is too low. Other readers stop at the end
  * of the written entries.
  *
  * <p>Segments have the configured size. A segment is longer if a single message or entry needs more room. This can happen because other
- * nodes may have different settings. If the next segment cannot be created, the log tries again later. A typical cause is a full disk. The
- * log rejects entries only when the active segment is full.
+ * nodes may allow longer entries or messages. If the next segment cannot be created, the log tries again later. A typical cause is a full
+ * disk. The log rejects entries only when the active segment is full.
  *
  * <h2>Two syncs at a time</h2>
  *
  * <p>A disk can accept the data of one sync while it completes another. So {@link io.balsa.log.LogSyncAgent} may have two threads. The
- * later sync covers everything that the earlier sync covers. So when the later sync succeeds, the requests of both are complete.
+ * later sync covers everything that the earlier sync covers. So when the later sync succeeds, the requests of both syncs are complete.
  *
  * <p>Each of the two threads needs its own file descriptor ({@link io.balsa.disk.TwoDescriptorFile}), opened before the first write. Linux
  * reports a write error only once to each descriptor. With a shared descriptor, only the sync that ends first would get the error. The
@@ -45,7 +46,7 @@
  * succeeds.
  *
  * <p>The order of writes is the same as with one thread. The hard state is synced before the log, by one thread at a time. The header of a
- * segment is written after the entries of the previous one are durable. A cut waits for both syncs.
+ * segment is written after the entries of the previous one are durable. A cut waits until both running syncs have ended.
  *
  * <h2>Order of durable changes</h2>
  *
@@ -69,8 +70,8 @@
  * would not write them.
  *
  * <p>The manifest is updated after each sync, before the sync is reported. The update is a single store into memory that is shared with the
- * page cache ({@link io.balsa.disk.DiskWord}). A write call for the manifest would delay the next sync. A sync of the manifest would double
- * the cost.
+ * page cache ({@link io.balsa.disk.DiskWord}). A {@code write} system call for the manifest would delay the next sync. Syncing the manifest
+ * each time would double the number of syncs.
  *
  * <h2>How bytes reach the disk</h2>
  *
@@ -88,8 +89,8 @@
  * <ul>
  *   <li>If the process has ended but the machine kept running, the durable index in the manifest is exact. Every entry up to that index
  *       must be valid; otherwise the node does not start. Invalid bytes after that index were never acknowledged.
- *   <li>After a power cut, the manifest is at most a second old. The same rule applies up to its durable index. After that index, valid
- *       entries are kept. The first invalid entry is removed if no valid entry follows it, or if a piece of it was never written
+ *   <li>After a power cut, the manifest is at most a second old. Every entry up to its durable index must be valid, too. After that index,
+ *       valid entries are kept. The first invalid entry is removed if no valid entry follows it, or if a piece of it was never written
  *       ({@link io.balsa.log.TornTail}). Otherwise, the node does not start.
  *   <li>So for entries of the last second before a power cut, recovery cannot always distinguish damage from a torn write. A damaged entry
  *       of that second counts as torn if it is the last entry, or if a piece of it contains only zeroes. In a reused file, it also counts
@@ -100,8 +101,8 @@
  *   <li>If a disk confirms a sync but loses the data, recovery notices it only if the manifest survived.
  * </ul>
  *
- * <p>Recovery verifies every byte of every entry at each start. With checkpoints it could skip some entries, but then damage would remain
- * undetected until the entry is read.
+ * <p>Recovery verifies every byte of every entry at each start. It could skip the entries that an earlier start has verified, but then
+ * damage would remain undetected until the entry is read.
  */
 @NullMarked
 package io.balsa.log;
