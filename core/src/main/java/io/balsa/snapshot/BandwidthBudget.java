@@ -3,11 +3,11 @@ package io.balsa.snapshot;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits the number of bytes sent per second. The available bytes increase with time, but never above the amount of one tick. So there is
- * no burst after a pause.
+ * Limits the number of bytes sent per second. The available bytes increase with time, but never exceed the number of bytes allowed per
+ * tick. So there is no burst after a pause.
  *
- * <p>A part may be sent if any bytes are available. If the part is longer than the available bytes, the difference is subtracted in later
- * ticks. So the average rate is exact for all part lengths.
+ * <p>A part of a snapshot may be sent if any bytes are available. If the part is longer than the available bytes, the excess is subtracted
+ * from the bytes of later ticks. So the average rate is exact for all part lengths.
  *
  * <p>Threading: one owner.
  */
@@ -16,7 +16,7 @@ final class BandwidthBudget {
     private long available;
 
     /**
-     * Creates a budget with the bytes of one tick.
+     * Creates a budget in which the bytes for one tick are already available.
      *
      * @param bytesPerSecond bandwidth
      * @param tickNs time between ticks in nanoseconds, at least 1

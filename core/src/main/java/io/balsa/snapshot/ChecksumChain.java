@@ -3,7 +3,8 @@ package io.balsa.snapshot;
 import java.util.zip.CRC32C;
 
 /**
- * Combines the checksums of all parts, in order, into one checksum. It detects parts that are valid but belong to another file.
+ * Combines the checksums of all parts of a snapshot file, in order, into one checksum. That checksum detects parts that are valid but
+ * belong to another file.
  *
  * <p>Threading: one owner.
  */

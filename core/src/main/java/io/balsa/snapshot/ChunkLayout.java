@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>All fields are little endian. {@code length} is the length of header and state, without the zeroes that fill the last sector. The
- * checksum covers the length and the zeroes, too. Chunks are numbered from 1. With the number, index and term, a reader detects a chunk
- * that is in the wrong place or file.
+ * checksum covers the length and the zeroes, too. Chunks are numbered from 1. With the chunk's number and the snapshot's index and term, a
+ * reader detects a chunk that is in the wrong place or file.
  *
  * <p>Threading: stateless. Ownership: the caller keeps its buffers.
  */
 final class ChunkLayout {
-    /** Number of bytes before the state. */
+    /** Number of bytes in a chunk before its piece of the state. */
     static final int HEADER_LENGTH = 32;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -40,7 +40,7 @@ final class ChunkLayout {
     private ChunkLayout() {}
 
     /**
-     * Completes a chunk at offset 0 of the buffer. The buffer must already contain the state.
+     * Writes the header and the checksum of the chunk at offset 0 of the buffer. The buffer must already contain the state.
      *
      * @param length length of header and state in bytes
      * @param partLength length up to the end of the last sector; the bytes after the state are set to zero

@@ -1,8 +1,8 @@
 package io.balsa.snapshot;
 
 /**
- * Decides when a receiver requests which parts. A few parts are always requested in advance. If no part arrives for some time, the receiver
- * requests the parts again, starting with the first missing one.
+ * Decides which parts of a snapshot a receiver requests, and when. A few parts are always requested in advance. If no part arrives for some
+ * time, the receiver requests the parts again, starting with the first missing one.
  *
  * <p>Threading: one owner.
  */
@@ -30,14 +30,14 @@ public final class PartRequests {
         this.timeoutTicks = timeoutTicks;
     }
 
-    /** Starts again because the receiver now asks another node, or for another snapshot. */
+    /** Forgets all earlier requests, because the receiver now asks another node or wants another snapshot. */
     public void restart() {
         askedUntil = 0;
         lastWanted = 0;
         silentTicks = 0;
     }
 
-    /** Records that the other node is still sending, so the requested parts are not lost. */
+    /** Records that the other node is still sending, so the requested parts do not count as lost yet. */
     public void onArriving() {
         silentTicks = 0;
     }

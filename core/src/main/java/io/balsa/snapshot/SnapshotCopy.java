@@ -56,7 +56,8 @@ public final class SnapshotCopy {
     }
 
     /**
-     * Returns the newest snapshot file in a data directory, or null if there is none. Only compares names.
+     * Returns the newest snapshot file in a data directory, or null if there is none. Compares only the file names, and does not read the
+     * files.
      *
      * @throws StorageException if the directory cannot be listed
      */
@@ -96,8 +97,8 @@ public final class SnapshotCopy {
     }
 
     /**
-     * Copies a backup into a new data directory as its first snapshot. The state is not changed. But the copy names a new writer and new
-     * members, so nodes of the old cluster do not accept it as their own.
+     * Copies a backup into a new data directory as its first snapshot. The state is not changed. But the head of the copy names the new
+     * node as its writer and lists the new members. So nodes of the old cluster do not accept it as their own.
      *
      * @param dataDirectory data directory of the new node, which must not be running
      * @param owner the new node
@@ -137,8 +138,8 @@ public final class SnapshotCopy {
         requireFree(disk, to);
         final Path unfinished = to.resolveSibling(SnapshotNames.nameOf(to) + UNFINISHED);
         if (disk.isTaken(unfinished)) {
-            // The file is not deleted here. Another process may still be writing it. That process would then rename
-            // this copy instead of its own file.
+            // Do not delete the existing file: another process may still be writing it. That process would then rename
+            // our new file instead of its own.
             throw new StorageException("an unfinished copy already exists: file=" + unfinished
                     + "; delete it unless another copy to this name is still running, or choose another name");
         }
@@ -149,7 +150,8 @@ public final class SnapshotCopy {
                 made = true;
                 writeParts(reader, head, file, progress);
             }
-            // Report 0 bytes, because they were counted already. The calls let the caller do other work between chunks.
+            // Report 0 bytes, because the copy has already counted these bytes. The progress calls still let the caller
+            // do other work between chunks.
             verify(disk, unfinished, bytes -> progress.accept(0));
             requireFree(disk, to);
             disk.rename(unfinished, to);
@@ -208,7 +210,7 @@ public final class SnapshotCopy {
         }
     }
 
-    /** Rejects the path of an existing file for a new backup. */
+    /** Throws an exception if a file already exists at the path for a new backup. */
     public static void requireFree(final Disk disk, final Path to) {
         if (disk.isTaken(to)) {
             throw new StorageException("file already exists and is not replaced: file=" + to
@@ -221,8 +223,8 @@ public final class SnapshotCopy {
         try {
             disk.delete(unfinished);
         } catch (final IOException e) {
-            // The caller already gets the reason of the failed copy. The name of the remaining file shows that it is
-            // incomplete.
+            // Ignore this error: the caller gets the exception of the failed copy. The name of the remaining file shows
+            // that it is incomplete.
         }
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param contentLength length of the state in all chunks, in bytes
  */
 record SnapshotEnd(long index, long term, int chunkCount, int checksum, long contentLength) {
-    /** Writes this end into a record and adds its checksum. */
+    /** Encodes this object into a record and adds its checksum. */
     void encode(final StoredRecord record) {
         record.clear();
         new SnapshotEndEncoder()
@@ -30,7 +30,7 @@ record SnapshotEnd(long index, long term, int chunkCount, int checksum, long con
         record.seal(SnapshotHead.SEALED_LENGTH);
     }
 
-    /** Reads a record. Returns null if it is not a valid end. */
+    /** Decodes a record. Returns null if it is not a valid end record. */
     static @Nullable SnapshotEnd decode(final StoredRecord record) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         if (!record.holds(SnapshotEndDecoder.TEMPLATE_ID, header)) {
@@ -41,7 +41,7 @@ record SnapshotEnd(long index, long term, int chunkCount, int checksum, long con
         return new SnapshotEnd(end.lastIndex(), end.lastTerm(), end.chunkCount(), end.checksum(), end.contentLength());
     }
 
-    /** Returns whether this end matches the head and shape of a file. */
+    /** Returns whether this end record matches the head of a file and the lengths of its parts. */
     boolean belongsTo(final SnapshotHead head, final SnapshotShape shape) {
         return index == head.index()
                 && term == head.term()

@@ -48,12 +48,12 @@ public record SnapshotHead(
     static final int SEALED_LENGTH = LENGTH - StoredRecord.MESSAGE_OFFSET - MessageHeaderEncoder.ENCODED_LENGTH;
 
     /**
-     * Bit in the format version for {@link Membership#needsTwoZones}. With this bit, older releases reject the file. They would ignore a
-     * separate field.
+     * Bit in the format version for {@link Membership#needsTwoZones}. Older releases reject a file with this bit, but they would ignore a
+     * new field.
      */
     private static final int TWO_ZONES = 1 << 15;
 
-    /** Bit in the format version for a snapshot without state. With this bit, older releases reject the file. */
+    /** Bit in the format version for a snapshot without state. Older releases reject a file with this bit. */
     private static final int NO_STATE = 1 << 14;
 
     /** Checks the ranges. */
@@ -92,7 +92,7 @@ public record SnapshotHead(
                 hasState);
     }
 
-    /** Returns the head of the same snapshot for a witness. */
+    /** Returns a copy of this head for a witness, whose snapshots contain no state. */
     public SnapshotHead withoutState() {
         return new SnapshotHead(writer, sequence, index, term, membership, chunkLength, 0, 0, false);
     }
@@ -132,7 +132,7 @@ public record SnapshotHead(
                 .witness(membership.isWitness(nodeId));
     }
 
-    /** Returns whether a record is a valid head of any version. */
+    /** Returns whether a record is a valid head of any format version. */
     static boolean isIn(final StoredRecord record) {
         return record.holds(SnapshotHeadDecoder.TEMPLATE_ID, new MessageHeaderDecoder());
     }
@@ -142,7 +142,7 @@ public record SnapshotHead(
         return record.buffer().getInt(WireFrame.CHECKSUM_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Returns whether a sector still contains the head or end that had this checksum. */
+    /** Returns whether a sector contains an undamaged head or end record with the given checksum. */
     static boolean isRecord(final DirectBuffer sector, final int checksum, final FrameChecksum calculator) {
         return WireFrame.length(sector, 0) == LENGTH
                 && sector.getInt(WireFrame.CHECKSUM_OFFSET, ByteOrder.LITTLE_ENDIAN) == checksum

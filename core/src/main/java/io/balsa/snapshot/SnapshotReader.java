@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a snapshot. It returns either the state from start to end, or single parts by number. All returned bytes were checked.
  *
- * <p>The state is complete when {@link #remaining} is 0. With the last chunk, the reader also verifies the combined checksum of all parts,
- * which proves that all parts belong to the same file.
+ * <p>The caller has read the whole state when {@link #remaining} is 0. With the last chunk, the reader also verifies the combined checksum
+ * of all parts, which proves that all parts belong to the same file.
  *
  * <p>The reader does not map the file into memory. A mapping is limited to 2 GiB, and it has no advantage for bytes that are read only
  * once.
@@ -226,7 +226,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         return headChecksum;
     }
 
-    /** Returns the end. */
+    /** Returns the end record of the file. */
     SnapshotEnd end() {
         return end;
     }
@@ -283,7 +283,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         try {
             file.close();
         } catch (final IOException e) {
-            // The caller already gets the reason why the file cannot be used.
+            // Ignore this error: the caller gets the exception that says why the file cannot be used.
         }
     }
 

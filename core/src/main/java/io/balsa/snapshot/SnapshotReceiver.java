@@ -28,22 +28,22 @@ import org.jspecify.annotations.Nullable;
  * transfer of another snapshot starts. {@link #begin} with the same id continues after the last valid part.
  *
  * <p>At most two such files are kept. A file is deleted when a snapshot is complete, when the node has a newer snapshot, or when the file
- * is too old ({@link #longestBegun}). When a third snapshot begins, the shorter of the two files is deleted. A file is also deleted when
- * another snapshot needs its space. A file uses disk space only for received and checked bytes, not for the length that the sender
- * announces.
+ * is too old ({@link #longestBegun}). When a third snapshot begins, the shorter of the two existing files is deleted. A file is also
+ * deleted when another snapshot needs its space. A file uses disk space only for received and checked bytes, not for the length that the
+ * sender announces.
  *
  * <p>Threading: one thread, which does blocking disk I/O. So it must not be the consensus thread. Ownership: buffers are borrowed for the
  * call.
  *
- * <p>Errors: after an {@link IOException}, the caller may begin the snapshot again. The received parts are deleted. They are deleted even
- * if the disk is full, because space for the log is more important. The parts are kept only if the error was caused by a lack of memory.
+ * <p>Errors: after an {@link IOException}, the caller may begin the snapshot again. The received parts are deleted, even if the error was
+ * only a full disk, because space for the log is more important. The parts are kept only if the error was caused by a lack of memory.
  */
 public final class SnapshotReceiver implements AutoCloseable {
     /** The result of {@link #begin}. */
     public enum Begun {
-        /** Started; this node has no parts yet. */
+        /** The transfer starts; this node has no parts yet. */
         STARTED,
-        /** Continued; this node already has some parts. */
+        /** An earlier transfer continues; this node already has some parts. */
         RESUMED,
         /** Rejected, because this node already has this snapshot or a newer one. */
         NOT_NEWER,
@@ -147,8 +147,8 @@ public final class SnapshotReceiver implements AutoCloseable {
     }
 
     /**
-     * Notes the {@link SnapshotStore#discardCount} at the time of the last offer. If the store has discarded snapshots since then, the offer
-     * came from another log, and {@link #onPart} fails at the last part.
+     * Notes the {@link SnapshotStore#discardCount} at the time when a node last offered the snapshot. If the store has discarded snapshots
+     * since then, the offer came from another log, and {@link #onPart} fails at the last part.
      */
     public void offeredAt(final int storeDiscardCount) {
         discardCount = storeDiscardCount;
@@ -327,8 +327,8 @@ public final class SnapshotReceiver implements AutoCloseable {
     }
 
     /**
-     * Deletes all partial files except two: the file of the snapshot that begins now, and the longest of the others. Otherwise a node that
-     * is too slow to receive any snapshot would keep a file for each one.
+     * Deletes all partial files except two: the file of the snapshot that begins now, and the longest of the other files. Otherwise a node
+     * that is too slow to receive any snapshot would keep a file for each snapshot.
      *
      * <p>The longest file is kept even if no member has its snapshot any more. So the node can switch between the two snapshots without
      * losing parts.
@@ -374,10 +374,10 @@ public final class SnapshotReceiver implements AutoCloseable {
     }
 
     /**
-     * Counts the valid parts of a file and writes them again. After a failed sync, the page cache may contain data that the device does not
-     * have, and a later sync saves only newly written data.
+     * Counts the valid parts of a partly received file and writes them again. After a failed sync, the page cache may contain data that the
+     * device does not have, and a later sync saves only newly written data.
      *
-     * <p>The last part is always requested again, because its arrival publishes the file.
+     * <p>The last part is always requested again, because the receiver publishes the file only when that part arrives.
      */
     private void readAgain(final SnapshotId snapshot, final DiskFile found) throws IOException {
         final long length = found.size();

@@ -33,7 +33,7 @@ public final class SnapshotSender implements AutoCloseable {
         boolean onPart(int nodeId, SnapshotId id, int number, DirectBuffer buffer, int offset, int length);
     }
 
-    /** The request of a node. The file stays open for it. */
+    /** A node's request for parts. The snapshot file stays open as long as the request exists. */
     private static final class Request {
         private final int nodeId;
         private final SnapshotId id;
@@ -54,11 +54,11 @@ public final class SnapshotSender implements AutoCloseable {
     }
 
     /**
-     * Time without new requests after which a file is closed. Receivers do not report that they have finished. If a node asks again later
-     * and the file no longer exists, it gets a newer snapshot.
+     * Time without new requests after which a file is closed. The timeout is needed because receivers do not report that they have
+     * finished. If a node asks again later and the file no longer exists, it gets a newer snapshot.
      */
     private static final long MOST_IDLE_NS = TimeUnit.MINUTES.toNanos(10);
-    /** The shorter limit for a deleted file whose space the next snapshot may need. */
+    /** Replaces {@code MOST_IDLE_NS} for a deleted file whose space the next snapshot may need. */
     private static final long MOST_IDLE_ON_SMALL_DISK_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final SnapshotStore store;

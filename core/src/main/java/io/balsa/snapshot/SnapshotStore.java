@@ -54,8 +54,8 @@ public final class SnapshotStore {
     public static final long NO_LOG = Long.MAX_VALUE;
 
     /**
-     * Free space that a new snapshot must leave on a copy-on-write file system. The log reserves more than this. So a small snapshot can
-     * still be written when the log has no more room.
+     * Free space that a new snapshot must leave on a copy-on-write file system. The log already stops growing while more space than this is
+     * free. So a small snapshot can still be written when the log has no more room.
      */
     static final long LEAST_BYTES_TO_OVERWRITE = 16 << 20;
 
@@ -70,7 +70,7 @@ public final class SnapshotStore {
     private volatile List<SnapshotFile> retained = List.of();
     /** Index of the snapshot that remained after the last call of {@link #keepOnlyNewest}. */
     private volatile long sufficientIndex;
-    /** Index of the newest received snapshot that was found damaged. Older snapshots cannot replace it: the log has a gap after them. */
+    /** Index of the newest received snapshot that was found damaged. Older ones cannot replace it: the log lacks the entries after them. */
     private long withdrawnIndex;
     /** Number of calls of {@link #discardAfter}. */
     private volatile int discardCount;
@@ -131,13 +131,13 @@ public final class SnapshotStore {
             final Path file = files.get(i);
             try (SnapshotReader reader = SnapshotReader.open(disk, file)) {
                 if (whole.isEmpty()) {
-                    // Check the whole file now. During the load, it would be too late to choose another snapshot.
+                    // Check the whole file now. Once the state machine loads it, no other snapshot can be chosen.
                     reader.verify();
                 }
                 whole.add(0, reader.file());
             } catch (final StorageException e) {
                 if (!e.isDamage()) {
-                    // The snapshot may be undamaged, but inaccessible or of another version.
+                    // Not damage: the file may only be inaccessible, or have another format version.
                     throw e;
                 }
                 damaged.add(file);
@@ -152,7 +152,7 @@ public final class SnapshotStore {
         for (final Path file : damaged) {
             setAside(file);
         }
-        // Each crash between the rename of a new snapshot and the deletion of an old one leaves an additional file.
+        // Delete surplus snapshots: a crash between publishing a new one and deleting an old one leaves an extra file.
         retain(whole);
     }
 
@@ -228,7 +228,7 @@ public final class SnapshotStore {
         return null;
     }
 
-    /** Opens the file of a snapshot without checking it. Its content stays complete until it is closed. */
+    /** Opens the file of a snapshot without checking it. The content stays readable until the file is closed, even if it is deleted. */
     public DiskFile open(final SnapshotFile file) throws IOException {
         return disk.openToKeep(file.path());
     }
@@ -243,8 +243,8 @@ public final class SnapshotStore {
     }
 
     /**
-     * Returns by how many bytes the next snapshot can be longer than the newest one. Counts the space of the older snapshots, because
-     * {@link #write} deletes them if necessary. The result is negative if the next snapshot must be shorter. Any thread may call this.
+     * Returns by how many bytes the next snapshot can exceed the newest one and still fit on the disk. Older snapshots count as free space,
+     * because {@link #write} deletes them if necessary. The result is negative if the next snapshot must be shorter. Any thread.
      */
     public long spareBytes() {
         final List<SnapshotFile> files = retained;
@@ -295,7 +295,7 @@ public final class SnapshotStore {
         }
         final Path file = directory.resolve(name(head.index(), head.term()) + UNFINISHED);
         if (disk.exists(file)) {
-            // An earlier attempt failed, and the disk did not delete its file.
+            // An earlier attempt failed, and its file could not be deleted then.
             disk.delete(file);
         }
         return SnapshotWriter.create(disk, file, head, this);
@@ -458,8 +458,8 @@ public final class SnapshotStore {
     }
 
     /**
-     * Keeps the newest of the given snapshots and deletes all other snapshot files. This includes files that could not be published, and
-     * partly received snapshots that are not newer.
+     * Keeps the configured number of newest snapshots, and deletes all other snapshot files. This includes files that could not be
+     * published, and partly received snapshots that are not newer than the kept ones.
      *
      * @param files all valid snapshots, oldest first
      */
@@ -471,15 +471,15 @@ public final class SnapshotStore {
         replaceable.removeIf(file -> isNewer(withdrawnIndex) && SnapshotNames.hasIndex(file, withdrawnIndex));
         for (final Path present : replaceable) {
             if (kept.stream().noneMatch(file -> file.path().equals(present))) {
-                // Rename first. Otherwise a backup could create a hard link to a file that is then truncated.
+                // Rename before deleting. Otherwise a backup could hard-link a file that the deletion then truncates.
                 disk.rename(present, directory.resolve(nameOf(present) + UNFINISHED));
             }
         }
-        // This includes files that could not be deleted earlier.
+        // Delete the files renamed above, and files that could not be deleted earlier.
         for (final Path deleted : filesOf(SNAPSHOT + UNFINISHED)) {
             disk.deleteInPieces(deleted);
         }
-        // The node will never need the rest of a snapshot that is not newer.
+        // A partly received snapshot is useless unless it is newer than the newest complete one.
         for (final Path partial : filesOf(PARTIAL)) {
             if (!SnapshotNames.isAfter(partial, newestIndex())) {
                 disk.deleteInPieces(partial);

@@ -33,14 +33,14 @@
  *
  * <h2>Atomic changes</h2>
  *
- * <p>A snapshot is first written under a temporary name. It is then synced and renamed, and the directory is synced. Only after that are
- * older snapshots deleted. So after a crash at any time, the old or the new snapshot is complete.
+ * <p>A snapshot is first written under a temporary name. It is then synced and renamed, and the directory is synced. Older snapshots are
+ * deleted only after that. So after a crash at any time, the old or the new snapshot is complete.
  *
- * <p>So if a file with its final name is incomplete, it was damaged later. The node then reports the damage. It uses the previous snapshot
- * if the log still contains all entries after that snapshot. Otherwise the node does not start.
+ * <p>If a file with its final name is incomplete, it was damaged after the rename. The node then reports the damage. It uses the previous
+ * snapshot if the log still contains all entries after that snapshot. Otherwise the node does not start.
  *
- * <p>A node that finds damage while it runs takes another snapshot at once, and keeps the damaged file until then. The disk may be able to
- * read the file later, and the node could not start without any snapshot.
+ * <p>A node that finds damage while it runs takes another snapshot at once, and keeps the damaged file until the new snapshot is complete.
+ * The disk may be able to read the file later, and the node could not start without any snapshot.
  *
  * <h2>Low load on the disk</h2>
  *
