@@ -15,8 +15,8 @@ import org.agrona.BufferUtil;
 /** A file that uses a {@link FileChannel}. */
 final class ChannelFile implements DiskFile {
     /**
-     * Number of zeroes per write. Linux manages the bytes of one write in the page cache as one unit, and later small writes into a large
-     * unit are slower. But many very small writes make it slow to fill a file with zeroes. This size is a good compromise.
+     * Number of zero bytes per write call. Linux manages the bytes of one write in the page cache as one unit, and later small writes into
+     * a large unit are slower. But many very small writes make it slow to fill a file with zeroes. This size is a good compromise.
      */
     private static final int ZEROES_PER_WRITE = 16 * 1024;
 
@@ -31,8 +31,8 @@ final class ChannelFile implements DiskFile {
     private final FileChannel channel;
 
     /**
-     * This file's own view of the zeroes. It is created only once, because filling the next segment must not allocate memory while commands
-     * are processed.
+     * This file's own view of the shared buffer {@code ZEROES}. It is created only once, because filling the next segment must not allocate
+     * memory while commands are processed.
      */
     private final ByteBuffer zeroes = ZEROES.duplicate();
 
@@ -93,8 +93,8 @@ final class ChannelFile implements DiskFile {
         final long end = position + length;
         synchronized (zeroes) {
             for (long to = position; to < end; to += zeroes.limit()) {
-                // Writes whole pages, except at both ends. For a partial page, the system would first read the rest of
-                // the page, and that may be unreadable.
+                // Write whole pages, except at the two ends of the range. For a partial page, the system would first
+                // read the rest of the page, and that may be unreadable.
                 zeroes.position(0).limit((int) Math.min(ZEROES_PER_WRITE - to % ZEROES_PER_WRITE, end - to));
                 write(to, zeroes);
             }

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 
 /** Creates the exceptions for damaged storage. Each message says what the operator can do. */
 public final class Damage {
-    /** Name of the log's subdirectory. Its files can be repaired. */
+    /** Name of the log's subdirectory. Damaged files in it can be repaired. */
     public static final String LOG_DIRECTORY = "log";
-    /** Name of the snapshots' subdirectory. There, another file can replace a damaged one. */
+    /** Name of the snapshots' subdirectory. If a snapshot in it is damaged, the node may be able to use another snapshot. */
     public static final String SNAPSHOT_DIRECTORY = "snapshots";
 
     private static final String REPLACE =
@@ -26,8 +26,8 @@ public final class Damage {
     }
 
     /**
-     * Returns the exception for bytes that the disk cannot read. The exception reports no damage if the file was closed during the read,
-     * for example by an interrupt.
+     * Returns the exception for bytes that the disk cannot read. The exception does not count as damage if the file was closed during the
+     * read, for example by an interrupt.
      *
      * @param e error that names file and offset
      */

@@ -53,7 +53,7 @@ public interface DiskFile extends AutoCloseable {
     DiskMapping map(int length) throws IOException;
 
     /**
-     * Returns a word of 8 bytes in the file that can be changed often.
+     * Returns an object that updates 8 bytes of the file cheaply, for a value that changes often.
      *
      * @param position offset of the word, a multiple of 8; the file must already contain these bytes
      */

@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /** The device is full, or the user's quota is used up. */
 public final class DiskFullException extends IOException {
-    /** Creates the exception for a file system that reports too little free space before a write fails. */
+    /** Creates the exception for the case that a check has found too little free space, before any write has failed. */
     DiskFullException(final String message) {
         super(message);
     }

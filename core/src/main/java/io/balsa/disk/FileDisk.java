@@ -30,7 +30,7 @@ public final class FileDisk implements Disk {
 
     /**
      * Number of bytes that are released at once when a large file is deleted. If ext4 releases a large file in one step, syncs of other
-     * files wait for all of it.
+     * files wait until the whole file is released.
      */
     static final long PIECE_LENGTH = 8L << 20;
 
@@ -38,15 +38,15 @@ public final class FileDisk implements Disk {
     private static final Set<String> COPYING_FILE_SYSTEMS = Set.of("btrfs", "zfs", "bcachefs");
 
     /**
-     * Position of the next shared lock. Each reader that protects a file locks a different byte. Java does not let a process hold two locks
-     * on the same byte, not even shared ones. The locked byte does not have to exist.
+     * File offset of the byte that the next shared lock covers. Each reader that protects a file locks a different byte. Java does not let
+     * a process hold two locks on the same byte, not even shared ones. The locked byte does not have to exist.
      */
     private static final AtomicLong NEXT_KEPT = new AtomicLong();
 
     /**
-     * Prefix of the system properties that list the locks of this process. The process must not open a locked file a second time. On POSIX
-     * systems, a process loses all its locks on a file as soon as it closes any channel of that file. System properties are used because
-     * each class loader has its own copy of this class.
+     * Prefix of the system properties that record which files this process has locked. The process must not open a locked file a second
+     * time. On POSIX systems, a process loses all its locks on a file as soon as it closes any channel of that file. System properties are
+     * used because each class loader has its own copy of this class.
      */
     private static final String HOLDER_PROPERTY = "io.balsa.lock.";
 
@@ -262,7 +262,7 @@ public final class FileDisk implements Disk {
                 channel.read(name, 0);
                 throw new DiskLockedException(file, new String(name.array(), StandardCharsets.UTF_8).trim());
             }
-            // The length is always the same, so the name can be written again even on a full disk.
+            // Pad the holder's name to a fixed length. The file then never grows, so this works even on a full disk.
             Arrays.fill(name.array(), (byte) ' ');
             final byte[] bytes = holder.getBytes(StandardCharsets.UTF_8);
             name.put(bytes, 0, Math.min(bytes.length, HOLDER_LENGTH)).clear();

@@ -8,7 +8,7 @@ import java.nio.MappedByteBuffer;
 import org.agrona.BufferUtil;
 
 /**
- * A word that is changed by a store into mapped memory. This needs no system call and does not wait for the file system.
+ * An 8-byte word of a file that is changed by a store into mapped memory. This needs no system call and does not wait for the file system.
  *
  * <p>The store is a single instruction, so the process cannot end in the middle of it. The kernel writes the changed page to disk later, or
  * with the next sync of the file. The store fails only if the kernel has dropped the page and cannot read it again from a broken device.
@@ -26,7 +26,7 @@ final class MappedWord implements DiskWord {
 
     @Override
     public void set(final long value) {
-        // Release: the value must not become visible before the earlier writes that it describes.
+        // Store with release semantics: the value must not become visible before the earlier writes that it describes.
         LONG.setRelease(bytes, 0, value);
     }
 

@@ -39,7 +39,7 @@ public final class PathText {
         parse(System.getProperty("user.dir", ""));
     }
 
-    /** Returns a path as the argument of a command that the user may copy into a shell. */
+    /** Formats a path as a shell argument, for a command in a message that the user may copy. */
     public static String quoted(final Path path) {
         final String text = path.toString();
         return text.matches("[\\p{L}\\p{N}/._:+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";

@@ -6,7 +6,8 @@ import java.util.function.LongSupplier;
  * Reserves free space on copy-on-write file systems, which need free space even to overwrite existing bytes. Without this space, the next
  * write of a log entry or a vote would fail, and that would stop the node. So new files must not use the reserve.
  *
- * <p>Other file systems need no such reserve. But even there, new files may have to leave space for other files.
+ * <p>Other file systems need no such reserve. But on any file system, {@code limitNewFiles} can keep space free for other files, such as
+ * the next snapshot.
  *
  * <p>Threading: one owner.
  */
@@ -19,7 +20,7 @@ public final class RoomToOverwrite {
      * Creates an object for one directory.
      *
      * @param leftBytes see {@link Disk#roomToOverwrite}
-     * @param leastBytes free space for other writes
+     * @param leastBytes size of the reserve, in bytes
      */
     public RoomToOverwrite(final LongSupplier leftBytes, final long leastBytes) {
         this.leftBytes = leftBytes;
@@ -31,7 +32,7 @@ public final class RoomToOverwrite {
         return leftBytes.getAsLong();
     }
 
-    /** Returns whether there is enough free space. */
+    /** Returns whether the free space is at least as large as the reserve. */
     public boolean isEnough() {
         return leftBytes() >= leastBytes;
     }

@@ -37,7 +37,7 @@ public final class StorageException extends RuntimeException {
 
     /**
      * Returns the description of the damage without the advice for the operator of a node. This is useful for files that do not belong to a
-     * node. Without damage, returns the whole message.
+     * node. If the exception is not about damage, returns the whole message.
      */
     public String finding() {
         return finding;

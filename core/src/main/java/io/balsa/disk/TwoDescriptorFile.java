@@ -47,7 +47,7 @@ public final class TwoDescriptorFile extends FilterFile {
     public void force() throws IOException {
         if (isForced.compareAndSet(false, true)) {
             super.force();
-            // This is not reached after a failure, so this descriptor is never synced again.
+            // If the sync throws, the flag stays set, so this descriptor is never synced again.
             isForced.set(false);
         } else {
             forceSecond();

@@ -30,7 +30,7 @@ public final class WholeFile {
         }
         try (DiskFile file = disk.create(unfinished)) {
             content.writeTo(file);
-            // Otherwise the new name could become durable before the content.
+            // Sync before the rename. Otherwise the new name could become durable before the content.
             file.force();
         }
         disk.rename(unfinished, path);

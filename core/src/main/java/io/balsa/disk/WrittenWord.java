@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** A word that is updated with a write call. All files support this. */
+/** An 8-byte word of a file that is updated with a write call. Unlike a mapping, this works for all files. */
 final class WrittenWord implements DiskWord {
     private final ByteBuffer bytes = ByteBuffer.allocateDirect(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private final DiskFile file;
@@ -23,6 +23,6 @@ final class WrittenWord implements DiskWord {
 
     @Override
     public void close() {
-        // The owner closes the file.
+        // Nothing to release: the file belongs to the caller, which closes it.
     }
 }

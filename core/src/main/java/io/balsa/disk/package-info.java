@@ -13,8 +13,8 @@
  *
  * <p>Files are written with positional writes. They are read with positional reads or through read-only mappings. Writes do not use
  * mappings, because with mapped memory, a full or broken disk is reported late or not at all. A write reports the error immediately, as an
- * {@link java.io.IOException}. The only exception is {@link io.balsa.disk.DiskWord}: it needs no new disk space, and its value may be lost
- * in a power cut.
+ * {@link java.io.IOException}. The only write through a mapping is that of a {@link io.balsa.disk.DiskWord}: it needs no new disk space,
+ * and its value may be lost in a power cut.
  */
 @NullMarked
 package io.balsa.disk;
