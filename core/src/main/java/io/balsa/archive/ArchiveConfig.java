@@ -9,14 +9,14 @@ import java.nio.file.Path;
  * @param nodeId id of the node
  * @param maxBytes size limit of the folder; above it, the oldest files are deleted. The newest snapshot and the entries after it are never
  *     deleted
- * @param unnoticedMs longest time until a node notices that it has lost contact with the cluster. During this time, it believes that it is up to
- *     date
+ * @param unnoticedMs longest time until a node notices that it has lost contact with the cluster. During this time, the node wrongly
+ *     assumes that it has all committed entries
  */
 public record ArchiveConfig(Path directory, int nodeId, long maxBytes, long unnoticedMs) {
     private static final long MOST_FILE_BYTES = 64 << 20;
     /**
      * Approximate number of snapshots in a full archive. To free space, the node deletes the oldest snapshot and the entries up to the next
-     * one.
+     * snapshot.
      */
     private static final int BASES = 8;
 

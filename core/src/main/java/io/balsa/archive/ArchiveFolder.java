@@ -42,7 +42,8 @@ final class ArchiveFolder implements AutoCloseable {
         this.disk = disk;
         path = ArchiveNames.nodeFolder(config.directory(), config.nodeId());
         disk.createDirectory(path);
-        // An earlier process may have ended before it synced these directories.
+        // Sync even if the folder already existed: an earlier process may have ended before it synced these
+        // directories.
         disk.syncDirectory(config.directory());
         disk.syncDirectory(path);
         lock = disk.lock(
@@ -81,8 +82,8 @@ final class ArchiveFolder implements AutoCloseable {
     }
 
     /**
-     * Returns whether the files belong to the log of the node. Returns false while the files name the origin of their log, but the node does not
-     * know its own origin yet.
+     * Returns whether the files belong to the log of the node. Returns false if that cannot be decided yet: the files name the origin of
+     * their log, but the node does not know its own origin.
      *
      * @throws StorageException if they belong to another log
      */
@@ -173,7 +174,8 @@ final class ArchiveFolder implements AutoCloseable {
     void add(final SnapshotFile snapshot, final LongConsumer progress) throws IOException {
         final long freeBytes = disk.freeBytes(path).getAsLong();
         if (freeBytes < snapshot.length()) {
-            // Do not even start: the copy would use up the space that entries and the archives of other nodes need.
+            // Do not start a copy that cannot fit: it would use up the space that entries and the archives of other
+            // nodes need.
             throw new StorageException("no space for a snapshot: folder=" + path + ", needed bytes=" + snapshot.length()
                     + ", free bytes=" + freeBytes + "; free space there, or lower archive.bytes");
         }
@@ -185,7 +187,7 @@ final class ArchiveFolder implements AutoCloseable {
         snapshots.put(copy, SnapshotCopy.copy(disk, snapshot.path(), copy, progress));
     }
 
-    /** Deletes the oldest files until the folder is within its limit. The remaining files always begin with a snapshot. */
+    /** Deletes the oldest files until the folder is within its size limit. The remaining files always begin with a snapshot. */
     void shrinkTo(final long maxBytes) throws IOException {
         for (final SnapshotFile base : new ArrayList<>(snapshots.values())) {
             if (bytes() <= maxBytes) {

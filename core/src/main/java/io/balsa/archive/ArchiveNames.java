@@ -4,7 +4,7 @@ import io.balsa.disk.FileNumber;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The names in an archive. Files that are sorted by name are also sorted by index. */
+/** The names of the folders and files in an archive. Files that are sorted by name are also sorted by index. */
 final class ArchiveNames {
     private static final int DIGITS = 20;
     private static final String UNFINISHED = ".unfinished";

@@ -12,7 +12,7 @@ import java.util.List;
  * @param problems one line for each damaged file and each gap
  * @param highestIndex highest index that was ever archived, as far as known. If entries are damaged or cannot be replayed, this index is beyond
  *     the last span
- * @param bytes length of the files
+ * @param bytes total length of the files in the folder
  */
 public record ArchiveReport(
         Path folder,

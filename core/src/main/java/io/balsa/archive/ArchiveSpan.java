@@ -20,7 +20,7 @@ public record ArchiveSpan(List<Base> bases, long lastIndex, long lastTerm, long 
      * A state from which entries can be replayed.
      *
      * @param snapshot the snapshot file with this state, or null for the empty state
-     * @param index index of its last entry
+     * @param index index of the last entry that this state includes
      * @param timeMs a time at which this state already existed, {@link Long#MAX_VALUE} if none is known
      */
     public record Base(@Nullable Path snapshot, long index, long timeMs) {}

@@ -46,7 +46,7 @@ public final class Archiver implements AutoCloseable {
     private volatile long bytes;
     private volatile boolean isCancelled;
 
-    /** Creates an archiver without using the disk. */
+    /** Creates an archiver. The constructor does not access the disk. */
     public Archiver(
             final Disk disk,
             final ArchiveConfig config,
@@ -74,7 +74,8 @@ public final class Archiver implements AutoCloseable {
             if (archive != null && isOwn) {
                 copyEntries(archive);
                 copySnapshot(archive);
-                // If the archive is closed now, copying entries has failed during the snapshot. Keep that failure.
+                // Clear the failure, unless the archive is closed now. A closed archive means that copying entries
+                // failed while the snapshot was being copied.
                 failure = open == null ? failure : null;
             }
         } catch (final IOException | RuntimeException | OutOfMemoryError e) {
@@ -142,7 +143,8 @@ public final class Archiver implements AutoCloseable {
         } catch (final CancellationException e) {
             return false;
         } catch (final IOException | StorageException e) {
-            // This is not a failure if the node has replaced the snapshot with a newer one in the meantime.
+            // The error does not count as a failure if the node has replaced the snapshot with a newer one in the
+            // meantime.
             if (snapshot.equals(node.newestSnapshot())) {
                 snapshotFailure = describe(e);
                 nextSnapshotNs = clock.nanoTime() + SNAPSHOT_RETRY_NS;
@@ -221,6 +223,6 @@ public final class Archiver implements AutoCloseable {
         }
     }
 
-    /** The parts that are opened and closed together. */
+    /** The folder and its copier, which are opened and closed together. */
     private record OpenArchive(ArchiveFolder folder, EntryCopier entries) {}
 }

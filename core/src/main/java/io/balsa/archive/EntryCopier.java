@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class EntryCopier implements AutoCloseable {
     /** Maximum number of bytes per sync. Longer syncs would delay the syncs of the log on the same disk. */
     private static final long MOST_SYNC_BYTES = 4 << 20;
-    /** Interval for updating the time in the head of the file while there are no new entries. */
+    /** While there are no new entries, the time up to which the archive is complete is updated in the file's head at this interval. */
     private static final long QUIET_MS = 500;
 
     private final Disk disk;
@@ -47,11 +47,11 @@ final class EntryCopier implements AutoCloseable {
     /**
      * Copies all entries that the node has applied by now.
      *
-     * @return false if the log no longer has the next entry, or if the node is still behind its archive
+     * @return false if the log no longer has the next entry, or if the archive already has entries that the node has not applied yet
      */
     boolean copy() throws IOException {
-        // Read the three values in this order. The applied index then covers every entry that was committed before
-        // the first time. And every entry that it covers was committed before the second time.
+        // Read the three values in this order. Then appliedIndex covers every entry that was committed before
+        // newCurrentMs. And every entry up to appliedIndex was committed before nowMs.
         final long newCurrentMs = node.currentMs();
         final long appliedIndex = node.appliedIndex();
         final long nowMs = node.timeMs();
@@ -59,7 +59,8 @@ final class EntryCopier implements AutoCloseable {
             return folder.isEmpty();
         }
         if (writer != null && writer.lastIndex() != folder.lastIndex()) {
-            // A snapshot was added after a gap, or a file was deleted.
+            // The open file is no longer the end of the archive: a snapshot was added after a gap, or a file was
+            // deleted.
             close();
         }
         while (true) {
@@ -79,7 +80,10 @@ final class EntryCopier implements AutoCloseable {
         }
     }
 
-    /** Appends entries up to an index, or until the file is complete. Returns false if the log does not have the next entry. */
+    /**
+     * Appends entries up to an index, or until the file has reached its target length. Returns false if the log does not have the next
+     * entry.
+     */
     private boolean fill(final EntryFileWriter file, final long appliedIndex, final long nowMs) throws IOException {
         boolean isMarked = false;
         while (file.lastIndex() < appliedIndex && file.lengthBytes() < config.fileBytes()) {
@@ -108,7 +112,9 @@ final class EntryCopier implements AutoCloseable {
         copiedIndex = file.lastIndex();
     }
 
-    /** Opens the file for the next entry. Returns null if the log cannot continue the archive now. */
+    /**
+     * Opens the file for the next entry. Returns null if the log no longer has that entry, or if the archive is ahead of the applied index.
+     */
     private @Nullable EntryFileWriter resume(final long appliedIndex) throws IOException {
         final EntryFile last = folder.lastFile();
         final long lastIndex = folder.lastIndex();
@@ -117,7 +123,8 @@ final class EntryCopier implements AutoCloseable {
         }
         final int lastSeal = last == null ? 0 : last.head().lastSeal();
         if (lastSeal != 0 && log.read(lastIndex, lastIndex) != null && log.lastSeal() != lastSeal) {
-            // A cluster that does not sync can lose committed entries, and then commit different ones.
+            // The log and the archive have different entries at this index. A cluster that does not sync can lose
+            // committed entries, and then commit different ones.
             throw folder.foreign("different entry=" + lastIndex);
         }
         if (lastIndex < copiedIndex) {

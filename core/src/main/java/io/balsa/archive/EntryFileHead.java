@@ -48,7 +48,7 @@ record EntryFileHead(
     }
 
     /**
-     * Reads a record. Returns null if it is damaged.
+     * Decodes a head from a record. Returns null if the record is damaged.
      *
      * @throws io.balsa.disk.StorageException if it has another format
      */

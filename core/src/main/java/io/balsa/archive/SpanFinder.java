@@ -131,8 +131,8 @@ final class SpanFinder implements EntryConsumer {
     }
 
     /**
-     * Corrects the time of a base. The node may have copied the base long after its state existed. If the base is before the first entry that
-     * sets the clock, its state already existed at the time in that entry.
+     * Corrects the time of a base. The node may have copied the snapshot long after it had reached that state. If the base is before the
+     * first entry that sets the clock, its state already existed at the time in that entry.
      */
     private Base withClock(final Base base) {
         return base.index() < firstClockIndex

@@ -42,9 +42,9 @@
  *
  * <h2>Time</h2>
  *
- * <p>If the state machine uses the clock of the cluster, the log itself contains the times. For other state machines, a time mark before each
- * batch of entries says when the node applied that batch. The head records the time up to which the archive is complete. This time shows whether
- * the cluster had no writes, or whether the archive stopped.
+ * <p>If the state machine uses the clock of the cluster, the log itself contains the times. For other state machines, a time mark before
+ * each batch of entries says when the node applied that batch. The head records the time up to which the archive is complete. If there are
+ * no recent entries, this time shows whether the cluster had no writes or the archiving has stopped.
  *
  * <h2>The node never waits</h2>
  *
