@@ -39,7 +39,7 @@ import org.agrona.collections.MutableReference;
  */
 public final class ArchiveBackup {
     private static final long NO_LIMIT = Long.MAX_VALUE;
-    /** Maximum uncertainty about the times of writes. If the uncertainty is larger at a requested time, that time is rejected. */
+    /** A requested time is rejected if it is more than this long after the last time at which the archive was known to be up to date. */
     private static final long MOST_DOUBT_MS = 5_000;
 
     private final Disk disk;
@@ -86,10 +86,11 @@ public final class ArchiveBackup {
 
     /**
      * Restores the state at a given time. With a {@link io.balsa.statemachine.TimedStateMachine}, the state has all commands that were
-     * acknowledged until then. The state may also have commands that arrived up to {@code timeStepMs} later. With any other state machine, the
-     * state has no later command. But it may lack commands from just before that time.
+     * acknowledged up to that time. The state may also have commands that arrived up to {@code timeStepMs} later. With any other state
+     * machine, the state has no later command. But it may lack commands from just before that time.
      *
-     * @param stateMachines creates empty state machines. The result closes the one that it uses, and this method closes the others
+     * @param stateMachines creates empty state machines. The returned state closes the state machine that it uses; this method closes all
+     *     others
      */
     public ReplayedState atTime(final Supplier<? extends StateMachine> stateMachines, final Instant time) {
         final long timeMs = time.toEpochMilli();

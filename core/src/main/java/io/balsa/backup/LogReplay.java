@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies log entries to a state machine without a running node. The resulting state is the same as on the nodes.
  *
- * <p>Threading: one owner, which must close this object. That also closes the state machine. Errors: an
+ * <p>Threading: one owner, which must close this object. Closing it also closes the state machine. Errors: an
  * {@link io.balsa.statemachine.ApplyException} if an entry cannot be applied.
  */
 final class LogReplay implements EntryConsumer, AutoCloseable {
@@ -36,7 +36,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
                 entry,
                 stateMachine,
                 sessions,
-                // The members of the old cluster are not part of a backup.
+                // Ignore membership changes: the members of the old cluster are not part of a backup.
                 (index, buffer, offset, length) -> {},
                 new ReadQueue(ReadQueue.minCapacity(0), 0),
                 new EgressRing((int) NodeSetting.EGRESS_RING_BYTES.defaultValue()),
@@ -116,7 +116,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
         apply.onClose();
     }
 
-    /** Passes one entry at a time to the agent. */
+    /** A cursor that passes one entry at a time to the {@code ApplyAgent}. */
     private static final class NextEntry implements LogCursor {
         private boolean isNew;
         private long index;
@@ -144,7 +144,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
 
         @Override
         public void seek(final long next) {
-            // The agent checks the index of each entry.
+            // Nothing to do: the caller supplies the entries in order, and the apply agent checks each index.
         }
 
         @Override

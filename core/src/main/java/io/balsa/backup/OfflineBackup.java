@@ -27,7 +27,7 @@ public final class OfflineBackup {
     private final Disk disk;
     private final LongConsumer progress;
     private final List<RemainingNode> nodes;
-    /** The first node that is not a witness. */
+    /** The node with the most up-to-date log among the nodes that are not witnesses. */
     private final RemainingNode best;
 
     private final RemainingLog log;
@@ -54,7 +54,7 @@ public final class OfflineBackup {
     /**
      * Reads the data directories.
      *
-     * @param directories data directories of one or more nodes of a cluster; the more, the better
+     * @param directories data directories of one or more nodes of a cluster; more directories make it more likely that no entry is missing
      * @param progress receives the number of bytes after each read
      * @throws IllegalArgumentException if the directories belong to different clusters, or contain different logs because their cluster was
      *     started twice
@@ -90,8 +90,8 @@ public final class OfflineBackup {
     }
 
     /**
-     * Returns the highest log index that any member is known to have reached. If this is more than {@link #lastIndex}, some entries are missing.
-     * They may have been acknowledged. Members whose directories are lost may have had even more entries.
+     * Returns the highest log index that any member is known to have reached. If this is more than {@link #lastIndex}, some entries are
+     * missing. The missing entries may have been acknowledged. Members whose directories are lost may have had even more entries.
      */
     public long highestIndex() {
         return nodes.stream().mapToLong(RemainingNode::highestIndex).reduce(lastIndex(), Math::max);
@@ -125,7 +125,8 @@ public final class OfflineBackup {
     /**
      * Restores a state in memory.
      *
-     * @param stateMachines creates empty state machines. The result closes the one that it uses, and this method closes the others
+     * @param stateMachines creates empty state machines. The returned state closes the state machine that it uses; this method closes all
+     *     others
      * @param lastIndex last entry to apply; {@link Long#MAX_VALUE} for all
      * @param lastMs time limit in milliseconds since 1970, or {@link Long#MAX_VALUE} for no limit. Entries that the leader received later are
      *     not applied

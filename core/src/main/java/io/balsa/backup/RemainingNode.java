@@ -23,8 +23,8 @@ import java.util.function.LongConsumer;
  * {@link OfflineBackup} joins the best parts of all nodes.
  *
  * <p>Nodes are sorted by Raft's election rule: the higher term of the last entry wins, then the higher index. So if a majority of the
- * members has survived, the first node has all acknowledged entries. If that node is a witness, it has only the indexes and terms of these
- * entries.
+ * members has survived, the first node in this order has all acknowledged entries. If that node is a witness, it has only the indexes and
+ * terms of these entries.
  *
  * @param directory the data directory
  * @param identity the node that owns the directory
@@ -74,7 +74,7 @@ public record RemainingNode(
         final LogInspection log = isDamaged ? DirectoryInspector.inspectBehind(disk, directory, newest) : found.log();
         final boolean isConnected = newest.reaches(log.baseIndex());
         // A node discards its log if the log conflicts with a received snapshot. But the node may have stopped before
-        // it could discard the log.
+        // it could discard the log. So use the log only if it has the snapshot's last entry.
         final boolean isContinued =
                 isConnected && DirectoryInspector.termAt(disk, log, newest.index()) == newest.term();
         final LastEntry last = isContinued ? LastEntry.of(log) : new LastEntry(newest.index(), newest.term());

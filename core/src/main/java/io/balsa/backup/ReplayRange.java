@@ -47,7 +47,7 @@ final class ReplayRange implements EntryConsumer {
         }
     }
 
-    /** Returns whether an entry is the next one of the range. */
+    /** Returns whether the entry at this index is in the range and is the next one to apply. */
     boolean wants(final long index) {
         return !isWhole() && index == replay.appliedIndex() + 1;
     }

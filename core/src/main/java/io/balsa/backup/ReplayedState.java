@@ -22,7 +22,7 @@ import java.util.function.LongConsumer;
 /**
  * A state in memory that {@link OfflineBackup} or {@link ArchiveBackup} has replayed. The caller can examine it before it becomes a backup.
  *
- * <p>Threading: one owner, which must close this object. That also closes the state machine.
+ * <p>Threading: one owner, which must close this object. Closing it also closes the state machine.
  */
 public final class ReplayedState implements AutoCloseable {
     private static final String UNFINISHED = ".replay";
@@ -51,8 +51,9 @@ public final class ReplayedState implements AutoCloseable {
     }
 
     /**
-     * Returns the index of the entry that set the clock to {@code timeMs()}, or 0 if that entry was not replayed. The state may contain commands
-     * after that entry. The leader received them at most {@link io.balsa.statemachine.TimedStateMachine#timeStepMs} after that time.
+     * Returns the index of the entry that set the clock to {@code timeMs()}, or 0 if that entry was not replayed. The state may contain
+     * commands after that entry. The leader received these commands at most {@link io.balsa.statemachine.TimedStateMachine#timeStepMs}
+     * after {@code timeMs()}.
      */
     public long timeIndex() {
         return replay.timeIndex();
