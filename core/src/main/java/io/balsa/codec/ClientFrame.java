@@ -14,7 +14,7 @@ import io.balsa.codec.sbe.client.StatusReplyEncoder;
  * </pre>
  */
 public final class ClientFrame {
-    /** Number of bytes before the block. */
+    /** Number of bytes before the block, which holds the fixed-length fields of a message. */
     public static final int HEAD_LENGTH = WireFrame.HEADER_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH;
     /** The shortest message is a header with an empty block. */
     public static final int MIN_LENGTH = HEAD_LENGTH;
@@ -22,7 +22,7 @@ public final class ClientFrame {
     public static final int MAX_TEXT_LENGTH = 4096;
     /** Maximum length of a client's credentials in an administration request, in bytes. */
     public static final int MAX_CREDENTIALS_LENGTH = 1024;
-    /** Enough room for any message except commands, queries and replies. */
+    /** Upper limit in bytes for the length of any message except commands, queries and replies. */
     public static final int MAX_CONTROL_LENGTH =
             HEAD_LENGTH + StatusReplyEncoder.BLOCK_LENGTH + Short.BYTES + MAX_TEXT_LENGTH;
 

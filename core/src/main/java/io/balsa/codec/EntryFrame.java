@@ -20,8 +20,8 @@ import org.agrona.MutableDirectBuffer;
  * {@link #ALIGNMENT} bytes. A length of zero marks unwritten space.
  *
  * <p>The seal is a checksum with a special value: it makes the CRC32C of the whole frame zero. The CRC32C of several consecutive frames is
- * then also zero. So a single call can check many frames, which is much faster for small entries. The leader computes the seal once, and
- * every reader checks it. If the length is damaged, the check covers the wrong bytes and fails, too.
+ * then also zero. So a single CRC32C computation can check many frames, which is much faster for small entries. The leader computes the
+ * seal once, and every reader checks it. If the length is damaged, the check covers the wrong bytes and fails, too.
  *
  * <p>Threading: stateless. Ownership: the caller keeps its buffers.
  */
@@ -33,7 +33,7 @@ public final class EntryFrame {
     /** Byte order of every field. */
     public static final ByteOrder BYTE_ORDER = ByteOrder.LITTLE_ENDIAN;
 
-    /** The highest value of the setting for the length of a command. */
+    /** The highest value, in bytes, that the setting for the maximum command length may have. */
     public static final int MAX_COMMAND_LENGTH = 8 << 20;
     /**
      * Length of the longest payload: the longest command, and its header. It does not depend on a node's settings, because every log must
@@ -119,7 +119,7 @@ public final class EntryFrame {
             final long index,
             final int type) {
         final int end = offset + alignedLength(payloadLength);
-        // Zero the padding. This also zeroes some other bytes, which are overwritten later.
+        // Zero the padding. These two writes also zero bytes next to the padding, which are overwritten later.
         buffer.putInt(end - Long.BYTES - Integer.BYTES, 0);
         buffer.putLong(end - Long.BYTES, 0);
         buffer.putInt(offset + LENGTH_OFFSET, HEADER_LENGTH + payloadLength, BYTE_ORDER);

@@ -22,8 +22,8 @@ public final class EntryType {
      */
     public static final int VERSION = 6;
     /**
-     * Advances the clock of the cluster, so timers may expire. The leader writes this entry only for state machines that use the clock. A
-     * node of Balsa's first release stops at this entry.
+     * Advances the clock of the cluster, which can make timers expire. The leader writes this entry only for state machines that use the
+     * clock. A node of Balsa's first release stops at this entry.
      */
     public static final int TIME = 7;
 

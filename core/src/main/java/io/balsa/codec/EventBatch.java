@@ -20,9 +20,9 @@ import org.agrona.MutableDirectBuffer;
  * <p>Threading: stateless.
  */
 public final class EventBatch {
-    /** Length of the part before the first event in bytes. */
+    /** Number of bytes before the first event. */
     public static final int HEADER_LENGTH = 8;
-    /** Length of the part before the bytes of each event. */
+    /** Length in bytes of the head of each event: its number and its length. */
     public static final int EVENT_HEAD_LENGTH = 12;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;

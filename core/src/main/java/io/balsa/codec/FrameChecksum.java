@@ -7,8 +7,8 @@ import org.agrona.DirectBuffer;
 /**
  * Computes the CRC32C (Castagnoli) of a range of a buffer, with the JDK's intrinsic.
  *
- * <p>An object stores a duplicate of the last direct {@link ByteBuffer}. If it is used with a single buffer, it allocates nothing after the
- * first call. So use a separate object for each long-lived buffer.
+ * <p>An instance caches a duplicate of the direct {@link ByteBuffer} that it has read last. If an instance is always used with the same
+ * buffer, it allocates nothing after the first call. So use a separate object for each long-lived buffer.
  *
  * <p>Threading: one thread at a time. Ownership: buffers are borrowed for the call, and their positions do not change.
  */
@@ -16,8 +16,8 @@ public final class FrameChecksum {
     private static final ByteBuffer NONE = ByteBuffer.allocateDirect(0);
 
     /**
-     * Bytes that are not in the cache are faster to check in pieces of this length. For longer ranges, the JDK reads from three positions
-     * at once, which are 640 or 2,048 bytes apart. The processor then prefetches little memory.
+     * Bytes that are not in the processor's cache are faster to check in pieces of this length. For longer ranges, the JDK reads from three
+     * positions at once, which are 640 or 2,048 bytes apart. The processor's prefetching then works poorly.
      */
     private static final int COLD_PIECE_LENGTH = 1536;
 
@@ -36,7 +36,10 @@ public final class FrameChecksum {
         this.pieceLength = pieceLength;
     }
 
-    /** Creates a calculator for bytes that are not in the processor's cache, such as those of files. The checksums are the same. */
+    /**
+     * Creates a calculator for bytes that are not in the processor's cache, such as those of files. It computes the same checksums as any
+     * other calculator.
+     */
     public static FrameChecksum forColdBytes() {
         return new FrameChecksum(COLD_PIECE_LENGTH);
     }
@@ -51,7 +54,7 @@ public final class FrameChecksum {
      *
      * @param buffer backed by a byte array or by a {@link ByteBuffer}
      */
-    @SuppressWarnings("ReferenceEquality") // Only the same object uses the same memory.
+    @SuppressWarnings("ReferenceEquality") // Equal buffers may use different memory, so compare identity.
     public int compute(final DirectBuffer buffer, final int offset, final int length) {
         buffer.boundsCheck(offset, length);
         if (source != buffer.byteBuffer()) {

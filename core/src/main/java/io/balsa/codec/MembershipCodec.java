@@ -13,8 +13,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Encodes and decodes the payload of a {@link EntryType#MEMBERSHIP} entry. It is a {@link MembershipChange}, as a {@code MembershipEntry}
- * of the entry schema.
+ * Encodes and decodes the payload of a {@link EntryType#MEMBERSHIP} entry. The payload is a {@link MembershipChange}, encoded as a
+ * {@code MembershipEntry} of the entry schema.
  *
  * <pre>
  *   0                    8            9            11           13
@@ -24,8 +24,8 @@ import org.agrona.MutableDirectBuffer;
  *   +--------------------+------------+------------+------------+--------+-----------+--------+-- ...
  * </pre>
  *
- * <p>The changes of {@link MembershipChange#twoZones} are a {@code ZoneRuleEntry} instead. A node of Balsa's first release stops at such an
- * entry.
+ * <p>A change created by {@link MembershipChange#twoZones} is encoded as a {@code ZoneRuleEntry} instead. A node of Balsa's first release
+ * stops at such an entry.
  *
  * <p>Threading: one thread at a time. Ownership: buffers are borrowed for the call.
  */

@@ -6,20 +6,21 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two parts of a {@code SessionOpenEntry} that Balsa's first release did not write. The limit for the size of responses is at the end of
- * the block. The owner of the session follows the block. A session without an owner has no bytes after the block.
+ * Encodes and decodes two parts of a {@code SessionOpenEntry} that Balsa's first release did not write. The limit for the size of responses
+ * is at the end of the SBE block (the fixed-length fields). The owner of the session follows the block. A session without an owner has no
+ * bytes after the block.
  *
  * <pre>
  *   | message header | block ... maxResponseBytes | length, 1 byte | owner, UTF-8 ... |
  * </pre>
  *
- * <p>Nodes of the first release ignore both parts, and use their own limit. So a limit may take effect immediately only if all members
- * support it. A {@link #conditional} limit takes effect only if an earlier entry has set a limit for responses.
+ * <p>Nodes of the first release ignore both parts, and use the limit from their own settings. So a limit may take effect immediately only
+ * if all members support it. A {@link #conditional} limit takes effect only if an earlier entry has set a limit for responses.
  *
  * <p>Threading: stateless.
  */
 public final class SessionOpenPayload {
-    /** Length of the shortest payload in bytes, which has no limit for responses. */
+    /** Length in bytes of the shortest payload. That payload lacks the field with the limit for responses. */
     public static final int MIN_LENGTH =
             MessageHeaderDecoder.ENCODED_LENGTH + SessionOpenEntryDecoder.maxResponseBytesEncodingOffset();
 
@@ -68,7 +69,10 @@ public final class SessionOpenPayload {
                         header.offset() + blockEnd + 1, Math.min(length, payloadLength - blockEnd - 1));
     }
 
-    /** Returns the value for a limit that takes effect only if an earlier entry has set a limit for responses. */
+    /**
+     * Returns the field value that encodes a conditional limit. Such a limit takes effect only if an earlier entry has set a limit for
+     * responses.
+     */
     public static int conditional(final int maxResponseBytes) {
         return -maxResponseBytes;
     }

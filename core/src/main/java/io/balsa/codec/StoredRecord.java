@@ -37,7 +37,7 @@ public final class StoredRecord {
         return buffer;
     }
 
-    /** Returns the same memory with position 0, to read from a file or write to it. */
+    /** Returns the record's memory as a {@code ByteBuffer} with position 0, to read from a file or write to it. */
     public ByteBuffer bytes() {
         return bytes.clear();
     }
@@ -47,7 +47,7 @@ public final class StoredRecord {
         buffer.setMemory(0, LENGTH, (byte) 0);
     }
 
-    /** Completes the record. Its message, including the header, must be at {@link #MESSAGE_OFFSET}. */
+    /** Writes the length and the checksum of the record. Its message, including the header, must be at {@link #MESSAGE_OFFSET}. */
     public void seal(final int blockLength) {
         WireFrame.seal(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + blockLength, 0, checksum);
     }

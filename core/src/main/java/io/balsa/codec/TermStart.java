@@ -49,12 +49,12 @@ public final class TermStart {
         buffer.putChar(offset + Character.BYTES, previousStamp, EntryFrame.BYTE_ORDER);
     }
 
-    /** Returns the stamp in the frame of any entry, or {@link #NO_STAMP}. */
+    /** Returns the stamp in a frame, or {@link #NO_STAMP} if it has none. The entry may have any type. */
     public static char stampOf(final DirectBuffer frame, final int frameOffset) {
         return stampAt(frame, frameOffset, 0);
     }
 
-    /** Returns the previous stamp in the frame of any entry, or {@link #NO_STAMP}. */
+    /** Returns the previous stamp in a frame, or {@link #NO_STAMP} if it has none. The entry may have any type. */
     public static char previousStampOf(final DirectBuffer frame, final int frameOffset) {
         return stampAt(frame, frameOffset, Character.BYTES);
     }

@@ -16,8 +16,9 @@ import org.agrona.MutableDirectBuffer;
  *   |<------------------------------------ length ------------------------------------------>|
  * </pre>
  *
- * <p>All fields are little endian. {@code length} is the length of the whole message in bytes. The checksum covers everything after it,
- * except the entry frames at the end of an append request. The frames have their own checksums, and replication sends them unchanged.
+ * <p>All fields are little endian. {@code length} is the length of the whole message in bytes. The checksum covers all bytes after the
+ * checksum field, except the entry frames at the end of an append request. The frames have their own checksums, and replication sends them
+ * unchanged.
  *
  * <p>Threading: stateless. Ownership: the caller keeps its buffers.
  */
@@ -56,7 +57,7 @@ public final class WireFrame {
     }
 
     /**
-     * Writes the length alone, for a message that does not leave the process.
+     * Writes only the length and no checksum, for a message that does not leave the process.
      *
      * @param length length of the whole message
      */
