@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
  * Resolves the host names of members on separate threads. A name server that does not answer blocks its caller for seconds. A blocked
  * client would delay requests that another member could serve. A blocked leader would lose its leadership.
  *
- * <p>Java remembers the address of a name for 30 seconds, and only the application may change that. But a member may come back with a new
- * address. So after a failed connection, this class changes which letters of the name are in upper case (its <em>spelling</em>). Java's
- * cache does not contain the new spelling, so Java asks the name server again. The spelling changes once per second, to limit the load of
- * the name server.
+ * <p>Java caches the address of a name for 30 seconds, and a library must not change this JVM-wide setting. But a member may come back with
+ * a new address. So after a failed connection, this class changes which letters of the name are in upper case (its <em>spelling</em>).
+ * Java's cache does not contain the new spelling, so Java asks the name server again. The spelling changes once per second, to limit the
+ * load of the name server.
  *
- * <p>Threading: one owner; the other threads notify it of results.
+ * <p>Threading: one owner; the lookup threads notify the owner of results.
  */
 public final class MemberLookup {
     /**
-     * Number of spellings per name, a power of two. The number is limited, because an application may tell Java to cache every name
+     * Number of spellings per name, a power of two. The limit keeps Java's cache small if an application tells Java to cache every name
      * forever.
      */
     static final int MAX_SPELLINGS = 1024;
@@ -84,21 +84,22 @@ public final class MemberLookup {
                 try {
                     lookup.complete(resolve(member, spelled == null ? member : spelled));
                 } finally {
-                    // After an exception, the result is an unknown host. The caller tries again later.
+                    // If the resolver has thrown, report an unknown host; otherwise this call has no effect. The caller
+                    // tries again later.
                     lookup.complete(unknown);
                     onDone.run();
                 }
             });
         } catch (final OutOfMemoryError e) {
-            // The system cannot start another thread at the moment.
+            // The system cannot start another thread now. Report an unknown host, so that the caller tries again later.
             lookup.complete(unknown);
         }
         return lookup;
     }
 
     /**
-     * Resolves a name. If the changed spelling is not found, also tries the normal one, because the hosts file is case-sensitive on some
-     * systems.
+     * Resolves a name. If the name with changed upper and lower case is not found, also tries the original name, because the hosts file is
+     * case-sensitive on some systems.
      */
     private InetSocketAddress resolve(final MemberAddress member, final MemberAddress spelled) {
         final InetSocketAddress found = resolver.apply(spelled);

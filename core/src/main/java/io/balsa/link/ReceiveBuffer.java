@@ -10,8 +10,8 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Splits the bytes from a socket into complete, undamaged frames.
  *
- * <p>The length field of a frame is checked as soon as its four bytes have arrived. So text sent by mistake is rejected at once, and no
- * memory is allocated for it.
+ * <p>The length field of a frame is checked as soon as its four bytes have arrived. So bytes of another protocol, such as plain text, are
+ * rejected at once, and no memory is allocated for them.
  *
  * <p>Threading: one owner. Ownership: the frame found by {@link #next} is borrowed until the next {@link #fill}.
  */
@@ -30,7 +30,7 @@ public final class ReceiveBuffer extends SocketBuffer {
     /** Creates a buffer without memory. It cannot receive bytes before {@link #attach}. */
     public ReceiveBuffer() {}
 
-    /** Creates a buffer with memory. */
+    /** Creates a buffer and allocates its memory. */
     public ReceiveBuffer(final int capacityBytes) {
         attach(allocate(capacityBytes));
     }
@@ -44,7 +44,7 @@ public final class ReceiveBuffer extends SocketBuffer {
         other.clear();
     }
 
-    /** Returns the memory that holds the frames; {@link #fill} moves them. */
+    /** Returns the memory that holds the frames; {@link #fill} may move the frames within this memory. */
     public MutableDirectBuffer buffer() {
         return buffer;
     }

@@ -21,7 +21,7 @@ public final class SendBuffer extends SocketBuffer {
     /** Creates a buffer without memory. It has no room before {@link #attach}. */
     public SendBuffer() {}
 
-    /** Creates a buffer with memory. */
+    /** Creates a buffer and allocates its memory. */
     public SendBuffer(final int capacityBytes) {
         attach(allocate(capacityBytes));
     }
@@ -44,7 +44,7 @@ public final class SendBuffer extends SocketBuffer {
         return capacity() - tail < length ? FULL : tail;
     }
 
-    /** Grows the memory if necessary, so that a frame of {@code length} bytes fits behind the bytes that still have to be sent. */
+    /** Grows the memory if necessary, so that a frame of {@code length} bytes fits after the bytes that still have to be sent. */
     public void makeRoom(final int length) {
         if (claim(length) == FULL) {
             reserve(Math.max(2 * capacity(), tail + length));

@@ -2,7 +2,7 @@ package io.balsa.link;
 
 import java.util.concurrent.TimeUnit;
 
-/** Checks settings. The messages name the setting, its value and the limit. */
+/** Checks the ranges of settings. The error messages name the setting, its value and the limit. */
 public final class Settings {
     private static final long MAX_MILLIS = TimeUnit.DAYS.toMillis(1);
 

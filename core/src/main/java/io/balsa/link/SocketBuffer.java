@@ -7,7 +7,7 @@ import java.nio.channels.WritableByteChannel;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Memory for the bytes between a socket and the code that handles frames.
+ * Buffers the bytes that pass between a socket and the code that handles frames.
  *
  * <pre>
  *   0          head                     tail            capacity
@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  *
  * <p>Threading: one owner. Ownership: the buffer owns its memory. The memory is either allocated once, or {@link #attach attached} only
- * while there are bytes to keep.
+ * while the buffer has bytes in use.
  */
 public abstract class SocketBuffer {
     /** Limit for one read or write with heap memory: the JDK copies these bytes through a temporary direct buffer of the same size. */
