@@ -8,8 +8,8 @@ import javax.security.auth.x500.X500Principal;
 /**
  * Reads the user name from the certificate of a client. The user name is the common name (CN) of the subject.
  *
- * <p>The certificate of a node names no user. A node also forwards requests of other clients, and those clients must not get the node's
- * permissions.
+ * <p>The certificate of a node never counts as a user. The reason is that a node also forwards requests of other clients, and those clients
+ * must not get the node's permissions.
  */
 public final class CertificateUser {
     /** The result if there is no user. */

@@ -34,7 +34,7 @@ final class HandshakeThread {
         try {
             THREAD.execute(step);
         } catch (final OutOfMemoryError e) {
-            // The system cannot start a thread at the moment.
+            // The system cannot start a thread at the moment, so run the step on the caller's thread.
             step.run();
         }
     }

@@ -34,7 +34,7 @@ final class PemContexts implements Supplier<SSLContext> {
         context = files.context(content);
     }
 
-    /** Sets the check for new certificates. The function returns why a context does not work, or null. */
+    /** Sets the check for new certificates. The function returns why a context does not work, or null if it works. */
     synchronized void checkWith(final Function<SSLContext, @Nullable String> check) {
         flaws = check;
     }
@@ -66,8 +66,8 @@ final class PemContexts implements Supplier<SSLContext> {
     }
 
     /**
-     * Switches to the new files. The new list of authorities is used even if the new certificate is rejected. The operator may have removed an
-     * authority because its key was stolen.
+     * Switches to the new files. The new list of authorities is used even if the new certificate is rejected. This matters if the operator
+     * has removed an authority because its key was stolen.
      */
     private void renew(final PemFiles.Content current) {
         try {
@@ -76,7 +76,8 @@ final class PemContexts implements Supplier<SSLContext> {
         } catch (final IllegalArgumentException e) {
             final PemFiles.Content mixed =
                     new PemFiles.Content(content.certificate(), content.key(), current.authorities());
-            // If one file contains both the certificate and the authorities, use neither of them.
+            // Use the new authorities with the old certificate, unless they are in the same file as the rejected
+            // certificate.
             if (!isSame(mixed, content) && !files.authorities().equals(files.certificate())) {
                 use(files.context(mixed), mixed, "tls.authorities=" + files.authorities());
             }

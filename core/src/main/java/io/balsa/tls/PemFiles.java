@@ -97,7 +97,7 @@ record PemFiles(Path certificate, Path key, Path authorities) {
                 read.add(factory.generateCertificate(new ByteArrayInputStream(part)));
             }
             if (read.isEmpty()) {
-                // The file may have another format that Java can read, such as DER.
+                // The file has no PEM certificate. It may have another format that Java can read, such as DER.
                 read.addAll(factory.generateCertificates(new ByteArrayInputStream(bytes)));
             }
             if (!read.isEmpty()) {

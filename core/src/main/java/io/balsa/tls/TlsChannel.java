@@ -2,7 +2,9 @@ package io.balsa.tls;
 
 import java.nio.channels.SelectableChannel;
 
-/** A channel that wraps a channel of another provider. */
+/**
+ * A channel that wraps a channel of another {@code SelectorProvider}, the inner channel. The owner is the code that uses the outer channel.
+ */
 interface TlsChannel {
     /** Returns the wrapped channel. */
     SelectableChannel inner();

@@ -44,7 +44,7 @@ public final class TlsConfig {
     private @Nullable Supplier<SSLContext> contexts;
 
     private boolean isTried;
-    /** The certificate of this side, if {@link TlsTrial} succeeded. */
+    /** The certificate of this node or client, if {@link TlsTrial} succeeded. */
     private @Nullable X509Certificate own;
 
     private TlsConfig(
@@ -77,8 +77,9 @@ public final class TlsConfig {
     }
 
     /**
-     * Returns SSL contexts from PEM files, for a server with a protocol of its own. The supplier returns a new context after the files have
-     * changed. It keeps the previous context if the new files are not usable or do not match each other. Any thread may call the supplier.
+     * Returns SSL contexts from PEM files, for a server that does not use Balsa's protocol. The supplier returns a new context after the
+     * files have changed. It keeps the previous context if the new files are not usable or do not match each other. Any thread may call the
+     * supplier.
      *
      * @throws IllegalArgumentException if a file cannot be read or has the wrong content; the message names it
      */
@@ -185,7 +186,7 @@ public final class TlsConfig {
         }
     }
 
-    /** Returns why others would reject a node with this context, or null. */
+    /** Returns why other nodes and clients would reject a node with this SSL context, or null if they would accept it. */
     private static @Nullable String flaw(final SSLContext context, final long clusterId, final int nodeId) {
         try {
             return NodeCertificate.mismatch(TlsTrial.run(context), clusterId, nodeId);
@@ -195,8 +196,8 @@ public final class TlsConfig {
     }
 
     /**
-     * Returns why the certificate of this side does not belong to the given node. Returns null if the certificate matches, if it is not known,
-     * or if TLS is off.
+     * Returns why the certificate in these settings does not belong to the given node. Returns null if the certificate matches, if it is
+     * not known, or if TLS is off.
      *
      * @throws IllegalArgumentException if a certificate or key cannot be used
      */

@@ -34,8 +34,8 @@ final class TlsFailure {
     }
 
     /**
-     * Explains failures for which the JDK has no specific exception class. The JDK's text decides only the wording of the message. Unknown texts
-     * are returned unchanged.
+     * Explains failures for which the JDK has no specific exception class. The text of the JDK's exception only selects the wording of the
+     * explanation; no behaviour depends on it. Unknown texts are returned unchanged.
      */
     private static String explain(final String text) {
         if (text.matches(".*[Ee]mpty (client )?certificate chain")) {

@@ -45,12 +45,17 @@ final class TlsKey extends AbstractSelectionKey {
         }
     }
 
-    /** Returns whether the owner waits for bytes that have already arrived. The inner selector does not report them. */
+    /**
+     * Returns whether the owner waits for bytes that have already arrived. The inner selector does not report such bytes, because they were
+     * already read from the socket.
+     */
     private boolean hasUnread() {
         return (interest & OP_READ) != 0 && source.hasUnread();
     }
 
-    /** Called after the key was taken from the queue. Returns whether there are still bytes to read. */
+    /**
+     * Called after the selector has taken this key from its queue of keys with unread bytes. Returns whether there are still bytes to read.
+     */
     boolean takeUnread() {
         isQueued = false;
         ready = isValid() && hasUnread() ? OP_READ : 0;

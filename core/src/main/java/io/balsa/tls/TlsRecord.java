@@ -33,8 +33,8 @@ public final class TlsRecord {
     }
 
     /**
-     * Returns whether the first bytes from a node say that it requires TLS. A plain answer starts with the length of its first message. Read as
-     * a length, these bytes give 193 KiB, and the first plain message is always shorter than that.
+     * Returns whether the first bytes from a node are the alert that says it requires TLS. A plain answer starts with the length of its
+     * first message. The bytes of the alert would mean a length of 193 KiB, and the first plain message is always shorter than that.
      *
      * @param first the first four bytes as a big-endian number
      */
@@ -44,7 +44,7 @@ public final class TlsRecord {
 
     /**
      * Returns whether the first two bytes of a connection begin a TLS handshake. In a plain connection, these bytes are the length of the
-     * first message. The bytes of a handshake would mean a length of 790. The first plain message is always shorter.
+     * first message. The bytes of a handshake would mean a length of 790 bytes. The first plain message is always shorter.
      *
      * @param first the two bytes as a big-endian number
      */

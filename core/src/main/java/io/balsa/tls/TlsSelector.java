@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A selector for {@link TlsSocket} and {@link TlsListener}. It waits in the selector of the inner channels. It also reports sockets that hold
- * decrypted bytes, because the inner selector does not know about these bytes.
+ * A selector for {@link TlsSocket} and {@link TlsListener}. It waits in an inner selector, with which the wrapped channels are registered.
+ * It also reports sockets that hold decrypted bytes, because the inner selector does not know about these bytes.
  *
  * <p>Only the {@code select} methods that take an action report ready keys.
  *

@@ -120,7 +120,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         return !isConnected() && (inner.isConnectionPending() || inner.isConnected());
     }
 
-    /** Finds out what kind of connection was accepted. Returns false if the first bytes have not arrived. */
+    /** Finds out whether an accepted connection uses TLS or is plain. Returns false if the first bytes have not arrived. */
     private boolean isKnown() throws IOException {
         if (isPlain || isEncrypted) {
             return true;
@@ -139,7 +139,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         } else {
             final IOException reason = rejected(new IOException("the other side does not use TLS; set its tls.mode"));
             // Read the pending bytes first. A socket that is closed with unread bytes sends a reset, and the other side
-            // may then miss the answer.
+            // may then miss the alert that says TLS is required.
             inner.read(ByteBuffer.allocate(PLAIN_GREETING_BYTES));
             inner.write(TlsRecord.rejection());
             throw reason;
@@ -356,7 +356,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
             return pending;
         }
         if ((interest & SelectionKey.OP_CONNECT) != 0 && stream == null) {
-            // The inner socket is connected, and the handshake can start.
+            // The inner socket is connected. Wait until it is writable, so that the owner starts the handshake.
             return SelectionKey.OP_WRITE;
         }
         if (!isConnected()) {
@@ -368,7 +368,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
     @Override
     public int onReady(final int innerReady, final int interest) {
         if ((interest & SelectionKey.OP_CONNECT) != 0) {
-            // The owner calls finishConnect, which continues the handshake.
+            // Report OP_CONNECT, so that the owner calls finishConnect, which continues the handshake.
             return SelectionKey.OP_CONNECT;
         }
         if (stream != null && (innerReady & SelectionKey.OP_WRITE) != 0) {
@@ -392,7 +392,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         return stream == null ? isPlain && first.hasRemaining() : stream.isOpen() && stream.hasUnread();
     }
 
-    // ---- as the inner socket
+    // ---- methods that forward to the inner socket
 
     @Override
     protected void implConfigureBlocking(final boolean block) throws IOException {

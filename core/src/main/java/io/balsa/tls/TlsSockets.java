@@ -22,7 +22,7 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sockets with TLS 1.3. They use the sockets of another provider.
+ * Provides sockets with TLS 1.3. They wrap the sockets of another {@code SelectorProvider}.
  *
  * <p>Threading: any thread creates sockets. A socket and its selector belong to one thread.
  */

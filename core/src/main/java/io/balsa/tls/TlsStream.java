@@ -63,8 +63,8 @@ final class TlsStream {
     }
 
     /**
-     * Continues the handshake. Returns whether it is complete. If it is not complete, it waits either for the other side or for slow steps; see
-     * {@link #hasTasks}.
+     * Continues the handshake. Returns whether it is complete. An incomplete handshake waits either for the other side or for its slow
+     * steps, such as checking a certificate; see {@link #hasTasks}.
      */
     boolean shakeHands() throws IOException {
         try {
@@ -116,8 +116,9 @@ final class TlsStream {
     }
 
     /**
-     * Returns whether a whole message of the handshake has arrived. The result is valid only on the accepting side. There, the engine has a task
-     * to run or an answer to send only after a whole message. Both are checked, because the engines of some providers never have tasks.
+     * Returns whether a whole message of the handshake has arrived. The result is valid only on the accepting side. There, the engine has a
+     * task to run or an answer to send only after a whole message. This method checks for a task and for an answer, because the engines of
+     * some providers never have tasks.
      */
     boolean hasMessage() {
         return hasMessage;
@@ -233,9 +234,9 @@ final class TlsStream {
     }
 
     /**
-     * Sends a last record, if the socket accepts it at once. The record marks the end of the stream, or says why the handshake failed. Nothing
-     * is sent if the owner closes the connection during a handshake that has not failed. The other side could not decrypt the record yet, and
-     * would report an error.
+     * Sends a last record, if the socket accepts it at once. The record marks the end of the stream, or says why the handshake failed.
+     * Nothing is sent if the owner closes the connection during a handshake that has not failed. At that point, the other side is not yet
+     * able to decrypt the record, and would report an error.
      */
     void sendLast() {
         try {
@@ -247,7 +248,7 @@ final class TlsStream {
         }
     }
 
-    /** Reads from the socket. Returns the number of bytes, or -1 at the end. */
+    /** Reads from the socket. Returns the number of bytes, or -1 at the end of the stream. */
     private int fill() throws IOException {
         in.compact();
         final int count;
@@ -281,7 +282,7 @@ final class TlsStream {
         return result.getStatus() == Status.OK;
     }
 
-    /** Encrypts one record. Returns how many bytes it contains, or {@link #NO_ROOM}. */
+    /** Encrypts one record. Returns how many bytes it took from {@code sources}, or {@link #NO_ROOM}. */
     private int encrypt(final ByteBuffer[] sources, final int offset, final int length) throws SSLException {
         out.compact();
         final SSLEngineResult result;
