@@ -8,7 +8,8 @@ import io.balsa.consensus.quorum.VoteResult;
  * Tracks an election in progress: the nodes that were asked, and their answers (paper, 5.2; pre-vote: dissertation, 9.6).
  *
  * <p>This class is used for pre-votes and for votes. The node's own vote counts like any other. A candidate without a majority at the
- * timeout asks for pre-votes again. Meanwhile it still counts votes of the earlier election, because nodes with slow disks answer late.
+ * election timeout asks for pre-votes again. Meanwhile it still counts votes of the earlier election, because nodes with slow disks answer
+ * late.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -28,7 +29,7 @@ final class Candidate {
         this.membership = membership;
     }
 
-    /** Starts to ask all other voters. This node votes for itself. */
+    /** Starts to ask all other voters for their votes or pre-votes. This node votes for itself. */
     void start(final Membership electorate, final boolean asPreVote, final boolean byTransfer) {
         lateMask = preVote ? lateMask : grantedMask;
         membership = electorate;
@@ -48,7 +49,7 @@ final class Candidate {
 
     /**
      * Counts a vote for the current term while this node asks for pre-votes. The vote is ignored if the node has restarted or was leader
-     * since it asked. The node may already have won that election, and must not win it a second time.
+     * since it asked for the vote. In these cases, the node may already have won that election, and must not win it a second time.
      */
     void onLateVote(final int voterId) {
         if (lateMask == 0) {

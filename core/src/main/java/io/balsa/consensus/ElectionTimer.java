@@ -2,7 +2,7 @@ package io.balsa.consensus;
 
 /**
  * Counts the ticks since the last message from a leader. After a random timeout, the node starts an election. Each restart of the timer
- * draws a timeout from [least, most), so two nodes rarely start an election at the same time (paper, 5.2).
+ * draws a random timeout between a minimum and an exclusive maximum, so two nodes rarely start an election at the same time (paper, 5.2).
  *
  * <p>The random numbers come from a seed, so a run can be repeated exactly. Threading: the owner of the {@link Raft}.
  */
@@ -22,8 +22,8 @@ final class ElectionTimer {
     }
 
     /**
-     * Changes the limits and draws a new timeout. Messages from a leader do not cause a new draw. So without this draw, the old timeout
-     * could stay below the new minimum. That would break a lease that relies on the minimum.
+     * Changes the minimum and maximum of the timeout, and draws a new timeout. Messages from a leader do not cause a new draw. So without
+     * this draw, the old timeout could stay below the new minimum. That would break a lease that relies on the minimum.
      */
     void configure(final int least, final int most) {
         leastTicks = least;
@@ -60,7 +60,7 @@ final class ElectionTimer {
         return elapsedTicks() < extraTicks;
     }
 
-    /** Returns the duration of the current period in ticks. */
+    /** Returns the number of ticks since the current period started. */
     long elapsedTicks() {
         return clock.now() - startedAtTick;
     }

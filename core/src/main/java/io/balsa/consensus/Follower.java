@@ -29,7 +29,7 @@ final class Follower {
 
     private long ackedIndex;
     private boolean ackOwed;
-    /** The {@code prevIndex} of the request whose rejection is not sent yet, {@link #NONE} if there is none. */
+    /** The {@code prevIndex} of the append request whose rejection is not sent yet, {@link #NONE} if there is none. */
     private long rejectedPrevIndex = NONE;
 
     private long rejectionHintIndex;
@@ -39,7 +39,7 @@ final class Follower {
     private long wantedSnapshotIndex = NONE;
     private boolean snapshotRequestOwed;
     private long askedAtTick;
-    /** Whether the log had no room for entries, and has not stored any entry since then. */
+    /** Whether the log had no room for the entries of an append, and has not stored any entry since that append. */
     private boolean lacksRoom;
 
     Follower(final RaftState state, final TickClock clock, final ReadIndexQueue reads, final LostEntries lostEntries) {
@@ -58,8 +58,9 @@ final class Follower {
     }
 
     /**
-     * Forgets how far the logs agree, and the read round. While the connection was broken, the leader may have lost its disk and been
-     * elected again in the same term. It would then take old answers as answers to its new entries and rounds.
+     * Forgets the read round, and the index up to which this log matches the leader's log. While the connection was broken, the leader may
+     * have lost its disk and been elected again in the same term. The leader would then mistake old answers for answers to its new entries
+     * and rounds.
      */
     void forgetAnswers() {
         matchedIndex = 0;
@@ -87,7 +88,7 @@ final class Follower {
     }
 
     /**
-     * Handles an append of the current leader.
+     * Handles an append from the current leader.
      *
      * @return index of the first entry to write, or 0 for none
      */
@@ -104,14 +105,16 @@ final class Follower {
         reportedCommitIndex = Math.max(reportedCommitIndex, leaderCommitIndex);
         final TermTable terms = state.terms();
         if (prevIndex < terms.baseIndex()) {
-            // These entries are older than the snapshot. So they are committed and equal to those of the leader.
+            // The append starts before this node's snapshot. Committed entries always match those of the leader, so
+            // acknowledge the commit index.
             acknowledge(state.commitIndex());
             return 0;
         }
         if (!terms.matches(prevIndex, prevTerm)) {
             reject(prevIndex, prevTerm);
             if (!lostEntries.mayVote()) {
-                // The leader may have counted acknowledgements of this node for any entry that it has committed.
+                // This node has lost entries. It may have acknowledged any entry up to the leader's commit index, so it
+                // must get all of them again before it votes.
                 lostEntries.onReported(leaderCommitIndex);
             }
             return 0;
@@ -123,11 +126,11 @@ final class Follower {
     }
 
     /**
-     * Handles an append of the current leader if the log has no room for its entries. The append still shows up to which index the logs
+     * Handles an append from the current leader if the log has no room for its entries. The append still shows up to which index the logs
      * match, and what is committed.
      *
-     * <p>The node sends an acknowledgement only if it reports new entries to the leader. Each acknowledgement makes the leader send more
-     * entries at once, and they would not fit.
+     * <p>The node sends an acknowledgement only for entries that it has not acknowledged yet. Each acknowledgement makes the leader send
+     * more entries at once, and they would not fit.
      */
     void onAppendWithoutRoom(
             final long prevIndex, final long prevTerm, final long leaderCommitIndex, final long readRound) {
@@ -154,22 +157,24 @@ final class Follower {
         return !lacksRoom;
     }
 
-    /** Handles a heartbeat of the current leader. */
+    /** Handles a heartbeat from the current leader. */
     void onHeartbeat(final long leaderCommitIndex, final long readRound) {
         noteReadRound(readRound);
         heartbeatReplyOwed = true;
         reportedCommitIndex = Math.max(reportedCommitIndex, leaderCommitIndex);
-        // The leader sends only an index that this node has acknowledged.
+        // The commit index in a heartbeat is never above an index that this node has acknowledged. So a shorter log
+        // means that this node has lost entries.
         lostEntries.onReported(leaderCommitIndex);
         final long index = Math.min(leaderCommitIndex, state.lastIndex());
-        // If this node has lost that entry, it may have an entry of another leader at the same index. But an entry of
-        // the current term is from the current leader. Both logs are then equal up to that entry (paper, 5.3).
+        // If this node has lost the entry at that index, it may have an entry of another leader at the same index. But
+        // an entry of the current term is from the current leader. Both logs are then equal up to that entry (paper,
+        // 5.3).
         final boolean isLeadersOwn =
                 index > state.commitIndex() && state.terms().matches(index, state.term());
         state.commitTo(isLeadersOwn ? index : Math.min(index, matchedIndex));
     }
 
-    /** Requests a snapshot because the node's own state is lost or may be damaged. The log may still match. */
+    /** Requests a snapshot because the node's own state is lost or may be damaged. Its log may still match the leader's log. */
     void requestSnapshot() {
         if (wantedSnapshotIndex == NONE) {
             wantedSnapshotIndex = state.commitIndex();

@@ -81,7 +81,9 @@ final class Leader {
         return reads;
     }
 
-    /** @return false if no quorum was heard for an election timeout; the leader must then step down (dissertation, 6.2) */
+    /**
+     * @return false if the leader has not heard from a quorum for an election timeout; the leader must then step down (dissertation, 6.2)
+     */
     boolean tick() {
         final RaftConfig config = state.config();
         final long now = clock.now();
@@ -148,7 +150,8 @@ final class Leader {
      *
      * <p>The limits for uncommitted entries do not apply. Otherwise, the clients of a busy cluster could block the change forever.
      *
-     * <p>A removed leader may still propose a no-op change. That entry proves to the members that the removal is committed.
+     * <p>A removed leader may still propose a change that leaves the membership as it is. That entry proves to the members that the removal
+     * is committed.
      *
      * @return index of the entry, or a {@link Refusal}
      */
@@ -178,9 +181,9 @@ final class Leader {
     }
 
     /**
-     * Starts a transfer.
+     * Starts a leadership transfer.
      *
-     * @param withoutTail whether the target may lack entries
+     * @param withoutTail whether the target may take over without the last entries of the leader's log
      * @return 0 or a {@link Refusal}
      */
     int transferTo(final int targetId, final boolean withoutTail) {
@@ -307,7 +310,8 @@ final class Leader {
         boolean sent = replication.drain(output, ownSlot);
         if (transfer.isUnderWay()
                 && transfer.drain(output, state.term(), isReady(tracker.slotOf(transfer.targetId())))) {
-            // From now on, the target can win at any time, even if the voters have just heard from this leader.
+            // From now on, the target of the transfer can win an election at any time, even if the voters have just
+            // heard from this leader. So the lease is no longer safe.
             reads.forfeitLease();
             sent = true;
         }
@@ -328,7 +332,7 @@ final class Leader {
         return reads.addLeaseRead(holdsLease(nowNs));
     }
 
-    /** Returns whether another node was asked to take over but did not. There is then no lease for the rest of the term. */
+    /** Returns whether another node was asked to take over leadership but did not. There is then no lease for the rest of the term. */
     boolean hasForfeitedLease() {
         return reads.isLeaseForfeited() && !transfer.isUnderWay();
     }
@@ -364,8 +368,9 @@ final class Leader {
      * Returns whether the target of a transfer can start its election. Usually the target must have the whole log. After a broken
      * connection, the target must acknowledge its entries again, because it may have lost some.
      *
-     * <p>In a transfer that allows missing entries, the target may have a full disk and be unable to acknowledge. So the leader only sends
-     * it a heartbeat first. If the target has lost entries, it learns this from the heartbeat, and does not start an election.
+     * <p>In a transfer that allows missing entries, the target may have a full disk and be unable to acknowledge. So the leader does not
+     * wait for an acknowledgement, and only sends the target a heartbeat first. If the target has lost entries, it learns this from the
+     * heartbeat, and does not start an election.
      */
     private boolean isReady(final int targetSlot) {
         if (targetSlot < 0) {
@@ -378,8 +383,8 @@ final class Leader {
     }
 
     /**
-     * Returns the highest index at which the logs may agree. It depends on the terms in this log and on the hint of the follower (paper,
-     * end of 5.3).
+     * Returns the highest index at which the logs of leader and follower may agree. It depends on the terms in this log and on the hint of
+     * the follower (paper, end of 5.3).
      */
     private long highestMatchIndex(final long hintIndex, final long hintTerm) {
         return hintTerm == 0 ? hintIndex : state.terms().highestIndexNotAbove(hintIndex, hintTerm);

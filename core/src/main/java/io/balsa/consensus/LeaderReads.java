@@ -7,7 +7,7 @@ import io.balsa.consensus.progress.ProgressTracker;
  * message to each follower, and the answers (dissertation, 6.4).
  *
  * <p>The lease works as follows. If a quorum has answered a round, its members still accepted this leader after the round had started.
- * After that, they do not vote until the minimum election timeout has passed. So no other node can become leader until
+ * After their answer, they do not vote until the minimum election timeout has passed. So no other node can become leader until
  * {@code leaseDurationNs} after the <em>start</em> of the round. The clocks must not drift apart too far: the drift must be less than the
  * election timeout minus the lease duration.
  *

@@ -39,12 +39,12 @@ final class LeadershipTransfer {
         return targetId;
     }
 
-    /** Returns whether the target may lack entries. */
+    /** Returns whether the target may take over without the last entries of the leader's log. */
     boolean isWithoutTail() {
         return isWithoutTail;
     }
 
-    /** @param withoutTail whether the target may lack entries */
+    /** @param withoutTail whether the target may take over without the last entries of the leader's log */
     void start(final int target, final boolean withoutTail) {
         if (target == targetId && withoutTail == isWithoutTail) {
             return;
@@ -58,8 +58,8 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Repeats the request to the target. The first request may be lost. Or the target may have ignored it, because it still had to apply a
-     * membership change.
+     * Asks the target again to start an election. The first request may be lost. Or the target may have ignored it, because it still had to
+     * apply a membership change.
      */
     void askAgain() {
         told = false;
@@ -71,7 +71,8 @@ final class LeadershipTransfer {
             remember(targetId, false);
             targetId = 0;
         }
-        // Also stop waiting for the next leader. If the target did not win, this node may never hear of a leader.
+        // A transfer may also be waiting to learn the next leader; count it as failed. If the target did not win the
+        // election, this node may never hear of a leader.
         onLeaderKnown(0);
     }
 
@@ -92,7 +93,7 @@ final class LeadershipTransfer {
         }
     }
 
-    /** Handles the loss of leadership. The next leader shows whether the transfer was successful. */
+    /** Handles the loss of leadership. The id of the next leader shows whether the transfer was successful. */
     void onDeposed() {
         deposedForId = targetId;
         startedAtTick = clock.now();

@@ -14,25 +14,27 @@ package io.balsa.consensus;
  * </pre>
  *
  * <p>Step 1 is necessary because the node may also have lost the newest term, in which it had helped to commit entries. The node could then
- * follow an older leader that has not stepped down yet. That leader could commit other entries at the same indexes. To find the newest term
- * with committed entries, a majority would be enough. But all other voters must confirm the leader, because this node may have forgotten
- * its vote in an even later term. The candidate that got this vote could still win. Removed members are not asked, even if they do not know
- * about their removal. This is unsafe only if a removed member got the forgotten vote before its removal, and is still a candidate.
+ * follow an older leader that has not stepped down yet. That leader could commit other entries at the same indexes. Asking a majority would
+ * be enough to find the newest term with committed entries. But all other voters must confirm the leader, because this node may have
+ * forgotten its vote in an even later term. The candidate that got this vote could still win. Removed members are not asked, even if they
+ * do not know about their removal. This is unsafe only if a removed member got the forgotten vote before its removal, and is still a
+ * candidate.
  *
  * <p>The request of step 1 is a linearizable read (dissertation, 6.4) that only the other voters confirm. {@link PeerReads} handles it on
  * the leader.
  *
  * <p>Step 2 ends when two things are committed and durable on this node. The first is an entry of its current term, because the leader of
  * that term has all entries committed in earlier terms. The second is the log up to the leader's commit index at the end of step 1. The
- * leader may have counted this node when it committed those entries. Fetching only the entries that are known to be lost is not sufficient,
- * because the node may have acknowledged more.
+ * leader may have counted this node's acknowledgements when it committed those entries. Fetching only the entries that are known to be lost
+ * is not sufficient, because the node may have acknowledged more.
  *
  * <p>A node cannot detect such a loss by itself. After a repair, the caller reports the loss with {@link RecoveredState#votingFrom}.
  * Otherwise a leader or another member reports how much of the log this node once had.
  *
- * <p>If a majority has lost only its newest entries, no member may know that these nodes had them. But a member may know that the entries
- * are committed. So a node neither wins with a shorter log, nor votes for one. Without a loss, such a log could not win anyway. The node
- * still asks for votes, because the requests carry its commit index. Another node may need that index to learn of a new membership.
+ * <p>If a majority has lost only its newest entries, it is possible that no member knows that these nodes had them. But a member may know
+ * that the entries are committed. So a node never votes for a candidate whose log ends before a commit index that a member has reported.
+ * This includes the node itself. Without a loss, such a candidate could not win anyway. A node with such a short log still asks for votes,
+ * because the requests carry its commit index. Another node may need that index to learn of a new membership.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -48,7 +50,7 @@ final class LostEntries {
     private long requestId;
 
     private boolean isRequestOwed;
-    /** Index of a loss that was not reported to the caller yet, 0 for none. */
+    /** Index up to which entries were lost, if the loss was not reported to the caller yet; otherwise 0. */
     private long unreportedIndex;
     /** Highest commit index that another member has reported since this node started. */
     private long committedElsewhereIndex;
@@ -89,7 +91,7 @@ final class LostEntries {
         committedElsewhereIndex = Math.max(committedElsewhereIndex, index);
     }
 
-    /** Returns whether this node may vote for a candidate, or for itself, whose log ends at this index. */
+    /** Returns whether this node may vote for a candidate whose log ends at {@code lastIndex}. The candidate may be this node. */
     boolean mayVoteFor(final long lastIndex) {
         return mayVote() && lastIndex >= committedElsewhereIndex;
     }
@@ -101,15 +103,15 @@ final class LostEntries {
         }
     }
 
-    /** Requests the confirmation again, because the leader has changed or may not have received the request. */
+    /** Repeats the request of step 1, because the leader has changed or may not have received the request. */
     void askAgain() {
         requestId = 0;
         isRequestOwed = false;
     }
 
     /**
-     * Handles the confirmation of a read. Only the answer to the last request ends step 1. While that request is pending, the leader knows
-     * that this node sends no answers.
+     * Handles the confirmation of a read. Only the answer to the last request ends step 1. While that request is pending, the leader does
+     * not wait for this node to confirm the requests of other recovering nodes.
      *
      * @param index highest index that the leader may have committed with earlier acknowledgements of this node
      */

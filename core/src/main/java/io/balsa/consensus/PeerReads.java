@@ -100,8 +100,8 @@ final class PeerReads {
 
     /**
      * Returns whether all voters have confirmed a round, except the silent ones (see {@link #silentMask}). With only one silent voter,
-     * nothing more is needed: a later leader needs the vote of one of the others. Several silent voters might elect a leader among
-     * themselves. In that case, a majority must have confirmed as well.
+     * this is sufficient: a later leader needs the vote of at least one voter that has confirmed. Several silent voters might elect a
+     * leader among themselves. In that case, a majority must have confirmed as well.
      */
     private boolean isConfirmedByOthers(
             final long round, final long confirmedRound, final ProgressTracker tracker, final int ownSlot) {

@@ -1,7 +1,7 @@
 package io.balsa.consensus;
 
 /**
- * Stores the few answers that cannot be computed from the state. It keeps one answer of each kind per peer.
+ * Stores the few answers to peers that cannot be computed from the state of the node. It keeps one answer of each kind per peer.
  *
  * <p>A newer answer replaces an older one of the same kind that was not sent yet. For the peer, the older answer is like a lost message. A
  * linear search is sufficient, because a node has few peers. A peer that is not a member also gets a slot if necessary. Such a peer was
@@ -11,8 +11,8 @@ package io.balsa.consensus;
  */
 final class PeerReplies {
     /**
-     * A special hint in a rejection of index 0. It means that a long message is arriving, and that the node expects to store that message.
-     * Older leaders ignore the hint.
+     * A special hint index for an append reply that rejects index 0. It means that a long message is arriving, and that the node expects to
+     * store that message. Leaders that run an older release ignore the hint.
      */
     static final long RECEIVING_HINT = 1;
 
@@ -107,7 +107,7 @@ final class PeerReplies {
             return left;
         }
         final long term = state.term();
-        // Since the node granted the vote, it may have learned that it has lost entries.
+        // The node may have learned that it has lost entries after it granted the vote. It must then not send the vote.
         final int valid = lostEntries.mayVote() ? left : left & ~(VOTE_GRANTED | PRE_VOTE_GRANTED);
         if ((left & VOTE) != 0 && sendVote(output, slot.peerId, term, false, (valid & VOTE_GRANTED) != 0)) {
             left &= ~(VOTE | VOTE_GRANTED);

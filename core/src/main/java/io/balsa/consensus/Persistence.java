@@ -22,8 +22,8 @@ package io.balsa.consensus;
  */
 final class Persistence {
     /**
-     * Maximum number of runs. If there are more, a run is combined with the next one. Its entries are then reported as durable later than
-     * necessary, but never too early.
+     * Maximum number of runs. At this limit, the newest run is combined with the next one. The entries of the earlier run are then reported
+     * as durable later than necessary, but never too early.
      */
     private static final int MAX_RUNS = 64;
 
@@ -92,7 +92,8 @@ final class Persistence {
             return;
         }
         persistedSequence = sequence;
-        // Keep a run until the first write of the next run is durable. Before that, a part of it may not be durable.
+        // Keep a run until the first write of the next run is durable. Until then, a part of the earlier run may not be
+        // durable.
         while (runCount > 1 && firstSequences[1] <= sequence) {
             countOldestRun(sequence);
             dropOldestRun();

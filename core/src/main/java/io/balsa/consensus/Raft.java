@@ -123,7 +123,7 @@ public final class Raft implements RaftInput {
         return isLeader() ? roles.leader().requestLeaseRead(nowNs) : requestRead();
     }
 
-    /** Sets whether this node keeps a lease as leader, which costs extra messages. It always respects the leases of other leaders. */
+    /** Sets whether this node keeps a lease as leader, which costs extra messages. A node always respects the leases of other leaders. */
     public void wantLease(final boolean isWanted) {
         roles.leader().reads().wantLease(isWanted);
     }
@@ -138,7 +138,9 @@ public final class Raft implements RaftInput {
         return isLeader() ? roles.leader().transferTo(targetId, false) : Refusal.NOT_LEADER;
     }
 
-    /** Like {@link #transferLeadership}, but the voter may lack entries that this leader cannot commit. They are then lost. */
+    /**
+     * Like {@link #transferLeadership}, but the target does not need the last entries, which this leader cannot commit. They are then lost.
+     */
     public int transferWithoutTail(final int targetId) {
         return isLeader() ? roles.leader().transferTo(targetId, true) : Refusal.NOT_LEADER;
     }
@@ -170,7 +172,7 @@ public final class Raft implements RaftInput {
      * Enables or disables group commit. With group commit, a commit needs a majority, and also copies of the entry in two zones.
      *
      * <p>While only one zone has running voters, nothing is committed. The same holds if all voters of the other zones have lost entries.
-     * They count again only after a new leader has committed an entry. Disable group commit until then.
+     * These voters count for commits again only after a new leader has committed an entry. Disable group commit until then.
      *
      * <p>If {@link Membership#needsTwoZones} is true, each new leader enables group commit. A change that removes this rule also needs a
      * commit. So while no second zone is available, disable group commit on the leader before that change.
@@ -268,7 +270,7 @@ public final class Raft implements RaftInput {
         state.endSnapshot(Long.MAX_VALUE);
     }
 
-    /** Handles a member's report that the log is committed up to {@code index}. This node then supports no candidate with less. */
+    /** Handles a member's report that {@code index} is committed. This node then votes for no candidate whose log ends before it. */
     public void onCommittedElsewhere(final long index) {
         roles.lostEntries().onCommittedElsewhere(index);
     }
@@ -396,7 +398,7 @@ public final class Raft implements RaftInput {
         roles.onTimeoutNow(from, term);
     }
 
-    /** Removes entries from an index on, because the leader has different entries of the same term. Returns false for an old leader. */
+    /** Removes entries from an index on, because the leader has other entries of the same term. Returns false if the term is outdated. */
     public boolean discardEntries(final int from, final long term, final long fromIndex) {
         return roles.onOtherEntries(from, term, fromIndex);
     }

@@ -61,7 +61,7 @@ public record RaftConfig(
         long firstReadId,
         long seed) {
 
-    /** Checks all limits. The error message names the violated one. */
+    /** Checks all limits. The error message names the setting that is out of range. */
     public RaftConfig {
         require(nodeId >= 1, "nodeId must be at least 1", nodeId);
         require(heartbeatTicks >= 1, "heartbeatTicks must be at least 1", heartbeatTicks);
@@ -157,12 +157,12 @@ public record RaftConfig(
             seed = from.seed;
         }
 
-        /** Sets the numbers of ticks. The timeout is drawn from [election, 2 × election). */
+        /** Sets the election timeout and the heartbeat interval, in ticks. The timeout is drawn from [election, 2 × election). */
         public Builder ticks(final int election, final int heartbeat) {
             return ticks(election, 2 * election, heartbeat);
         }
 
-        /** Sets the numbers of ticks. The timeout is drawn from [election, maxElection). */
+        /** Sets the election timeout and the heartbeat interval, in ticks. The timeout is drawn from [election, maxElection). */
         public Builder ticks(final int election, final int maxElection, final int heartbeat) {
             electionTicks = election;
             maxElectionTicks = maxElection;

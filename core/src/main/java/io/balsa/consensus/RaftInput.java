@@ -58,7 +58,7 @@ public interface RaftInput {
     /** Starts an election immediately and without pre-votes, because the leader transfers its leadership (dissertation, 3.10). */
     void onTimeoutNow(int from, long term);
 
-    /** Handles the request of a follower for a snapshot with at least {@code minIndex}. */
+    /** Handles the request of a follower for a snapshot whose last index is at least {@code minIndex}. */
     void onSnapshotRequest(int from, long term, long minIndex);
 
     /**

@@ -24,8 +24,8 @@ public interface RaftOutput {
     /**
      * Reports that this node has lost entries up to {@code index}, according to the leader or another member. The disk was replaced by an
      * older state, emptied, or partly lost. The node stays out of elections until it has these entries again. It also needs a committed
-     * entry of the current leader's term. The reason is that the node may have lost even more entries, and the current leader has all that
-     * are committed (paper, 5.4.3).
+     * entry of the current leader's term. The reason is that the node may have lost even more entries, and the current leader has all
+     * committed entries (paper, 5.4.3).
      *
      * <p>The caller must store the index durably until {@link RaftStatus#mayVote} returns true. At the next start, it must pass a stored
      * index to {@link RecoveredState#votingFrom}.
@@ -104,8 +104,8 @@ public interface RaftOutput {
      * @param prevIndex index before the first entry
      * @param prevTerm term of the entry at {@code prevIndex}
      * @param entriesTerm term of all entries sent
-     * @param entryCount number of entries to send, from {@code prevIndex + 1} on. It is 0 if the leader only searches where the logs agree,
-     *     or only sends the commit index
+     * @param entryCount number of entries to send, from {@code prevIndex + 1} on. It is 0 if the leader only looks for the index up to
+     *     which the logs agree, or only sends the commit index
      * @param commitIndex commit index of the leader
      * @param readRound number of the leader's newest round of messages for confirming reads; the reply returns this number
      * @return how many entries and bytes were accepted, packed by {@link Taken#of}; this may be fewer than {@code entryCount}.
@@ -142,8 +142,8 @@ public interface RaftOutput {
 
     /**
      * Offers the newest snapshot to a peer that needs older entries than the log contains, or that has asked for a snapshot. The peer
-     * passes the offer to {@link Raft#onSnapshotOffer}. Report the end with {@link Raft#onSnapshotReport}. A witness receives only index,
-     * term and membership.
+     * passes the offer to {@link Raft#onSnapshotOffer}. Report the end of the transfer with {@link Raft#onSnapshotReport}. A witness
+     * receives only index, term and membership.
      *
      * @param minIndex minimum index of the snapshot
      * @return minimum index that the peer will have after the snapshot; 0 if there is no snapshot yet or the message was not accepted
@@ -152,7 +152,7 @@ public interface RaftOutput {
         return 0;
     }
 
-    /** Asks the leader for a snapshot with at least {@code minIndex}. */
+    /** Asks the leader for a snapshot whose last index is at least {@code minIndex}. */
     default boolean sendSnapshotRequest(int peerId, long term, long minIndex) {
         return false;
     }

@@ -41,7 +41,7 @@ public final class RaftStatus {
         return state.term();
     }
 
-    /** Returns the id of the node that got the vote in the current term, 0 for none. */
+    /** Returns the id of the node that this node voted for in the current term, 0 for none. */
     public int votedFor() {
         return state.votedFor();
     }
@@ -132,7 +132,7 @@ public final class RaftStatus {
 
     /**
      * Returns whether this node may answer its leader and can request reads. A node that has lost entries first waits until all other
-     * voters have confirmed that leader. This may take long, because one of them may not be running.
+     * voters have confirmed that leader. This may take long, because one of those voters may not be running.
      */
     public boolean mayAnswer() {
         return roles.lostEntries().mayAnswer();
@@ -152,8 +152,8 @@ public final class RaftStatus {
     }
 
     /**
-     * Returns whether this leader cannot have a lease for the rest of its term. This happens if it asked another node to take over, and
-     * that node did not.
+     * Returns whether this leader cannot have a lease for the rest of its term. This happens if it asked another node to take over
+     * leadership, and that node did not.
      */
     public boolean hasForfeitedLease() {
         return roles.isLeader() && roles.leader().hasForfeitedLease();

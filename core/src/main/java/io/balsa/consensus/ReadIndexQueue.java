@@ -20,7 +20,7 @@ final class ReadIndexQueue {
     /** Maximum number of rounds at the same time. Further reads wait and share the next round. */
     private static final int MAX_ROUNDS = 32;
 
-    // Allocated with the first round, because in a process with many groups, few are used for reads.
+    // Allocated with the first round, because in a process with many groups, few groups are used for reads.
     private long[] rounds = NONE;
     private long[] lastReadIds = NONE;
     private long[] indexes = NONE;
@@ -121,7 +121,7 @@ final class ReadIndexQueue {
         begunReadId = newestReadId;
     }
 
-    /** Repeats the request, because the previous one may be lost. */
+    /** Asks the leader again to confirm the reads, because the previous request may be lost. */
     void askAgain() {
         begunReadId = Math.min(begunReadId, readyReadId);
     }

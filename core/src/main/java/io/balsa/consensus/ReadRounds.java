@@ -29,7 +29,7 @@ final class ReadRounds {
         return newest;
     }
 
-    /** Sets the current time. A time that goes back is an error of the caller and has no effect. */
+    /** Sets the current time. A time earlier than that of the previous call is a usage error and has no effect. */
     void onClock(final long timeNs) {
         nowNs = Math.max(nowNs, timeNs);
     }
@@ -42,7 +42,8 @@ final class ReadRounds {
             forgetTimes();
         }
         if (beganNs.length > 0) {
-            // Overwrite the element even if no time is stored. It still contains the time of an older round.
+            // Overwrite the array element even if this round has no start time. Otherwise it would keep the time of an
+            // older round.
             beganNs[(int) (newest % REMEMBERED)] = remembersTime ? nowNs : NEVER;
         }
         return newest;

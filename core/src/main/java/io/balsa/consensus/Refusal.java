@@ -44,7 +44,10 @@ public final class Refusal {
     public static final int TOO_MANY_WITNESSES = -16;
     /** A voter is not connected, and the others might not reach a majority without it. A node returns this reason, never the core. */
     public static final int NOT_CONNECTED = -17;
-    /** The new voter is connected but does not store the log; its disk may be full. A node returns this reason, never the core. */
+    /**
+     * The new voter is connected but does not store the entries that it gets; its disk may be full. A node returns this reason, never the
+     * core.
+     */
     public static final int NOT_CAUGHT_UP = -18;
     /** The new node cannot apply the active command version and would stop. A node returns this reason, never the core. */
     public static final int TOO_OLD = -19;

@@ -42,7 +42,7 @@ final class Replication {
             }
         }
         // Removed members may be stopped as soon as their removal is committed.
-        // So the others must learn about the commit immediately.
+        // So the remaining members must learn about the commit immediately.
         final boolean isUrgent = state.memberships().isAnyCommitted(state.commitIndex());
         final long commitToCarry = isUrgent || state.config().eagerCommit() ? state.commitIndex() : 0;
         boolean sent = false;
@@ -77,7 +77,8 @@ final class Replication {
 
     /**
      * Returns the last index that a witness may receive. This index is durable on a voter that can be the next leader. A witness with more
-     * entries would reject all candidates. If the candidates need its vote, the group would never have a leader again.
+     * entries than every full voter would reject all candidates. If the candidates need its vote, the group would never have a leader
+     * again.
      */
     private long lastIndexForWitnesses() {
         final Membership membership = tracker.membership();

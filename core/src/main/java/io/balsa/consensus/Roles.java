@@ -33,7 +33,7 @@ final class Roles {
     private final Voter voter;
     private final boolean everHeard;
     private long heardAtTick;
-    /** Tick of the last answer to a part of a message. */
+    /** Tick at which this node last answered a part of a long message that was still arriving. */
     private long partAnsweredAtTick;
     /** Upper bound for the term of the node that sent the newest vote message. */
     private long tellerTerm;
@@ -194,8 +194,8 @@ final class Roles {
         if (isLeader()) {
             leader.onQuorumMoved();
         } else if (wasVoteUnderWay && !isVoteUnderWay()) {
-            // The vote is durable only now, so restart the election timeout. Also extend it by two syncs: the disks of
-            // other voters may be just as slow, and may still be busy when the request arrives.
+            // The vote is durable only now, so restart the election timeout. Also extend it by twice the duration of
+            // this sync: the disks of other voters may be just as slow, and may still be busy when the request arrives.
             final long syncTicks =
                     Math.min(timer.elapsedTicks(), LONGEST_SYNC * state.config().electionTicks());
             timer.onHeard();
@@ -348,7 +348,7 @@ final class Roles {
         }
         state.commitTo(index);
         if (state.role() != Role.FOLLOWER && !isPromotable()) {
-            // The votes were counted with a membership that may no longer be valid.
+            // Cancel the election: its votes were counted with a membership that may no longer be valid.
             becomeFollower(state.term(), 0);
         }
     }
@@ -450,7 +450,7 @@ final class Roles {
                     becomeFollower(state.term(), 0);
                 }
             }
-            // The votes were counted with the old membership.
+            // Cancel the election: its votes were counted with the old membership.
             case PRE_CANDIDATE, CANDIDATE -> becomeFollower(state.term(), 0);
             case FOLLOWER -> {}
         }

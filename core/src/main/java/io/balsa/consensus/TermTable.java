@@ -4,7 +4,7 @@ package io.balsa.consensus;
  * The term of each log entry, stored as runs of equal terms. This is all that the core needs to know about the log.
  *
  * <p>A run is a series of entries with the same term. The table stores the first index and the term of each run. While the leader does not
- * change, new entries only extend the last run. So appending needs no memory.
+ * change, new entries only extend the last run. So appending allocates no memory.
  *
  * <p>{@code baseIndex} is the index before the first entry of the log. The table also contains the term at this index. Both values are 0 if
  * the log starts at index 1. Otherwise they belong to the last entry that a snapshot has replaced (paper, section 7).

@@ -20,7 +20,7 @@ final class UnappliedMemberships {
         return count == 0;
     }
 
-    /** Returns the newest index, 0 for none. */
+    /** Returns the index of the newest change, 0 for none. */
     long newest() {
         return count == 0 ? 0 : indexes[count - 1];
     }
@@ -30,7 +30,7 @@ final class UnappliedMemberships {
         return count > 0 && indexes[0] <= commitIndex;
     }
 
-    /** @param index higher than all other indexes */
+    /** @param index higher than the indexes of all earlier changes */
     void add(final long index) {
         if (index <= newest()) {
             throw new InvariantViolation(

@@ -4,8 +4,8 @@ package io.balsa.consensus.membership;
  * A requested change of the {@link Membership}. It contains an ordered list of operations on nodes, and the kind of transition from the old
  * membership to the new one.
  *
- * <p>A change without operations and with {@link Transition#AUTO} ends a joint membership. The changes from {@link #twoZones} are the
- * exception.
+ * <p>A change without operations and with {@link Transition#AUTO} ends a joint membership. The changes from {@link #twoZones} also have no
+ * operations, but do not end it.
  *
  * <p>Threading: immutable; its builder belongs to one thread.
  */
@@ -29,7 +29,10 @@ public final class MembershipChange {
 
     /** How the change is made. */
     public enum Transition {
-        /** Direct if there is at most one operation. Otherwise through a joint membership that the leader ends automatically. */
+        /**
+         * Without a joint membership if there is at most one operation. Otherwise through a joint membership that the leader ends
+         * automatically.
+         */
         AUTO,
         /** Through a joint membership that the leader ends automatically. */
         IMPLICIT,

@@ -31,7 +31,7 @@ public final class MembershipChanger {
         return change.entersJoint() ? enterJoint(current, change, change.autoLeave()) : simple(current, change);
     }
 
-    /** Applies a change in the way that it requests. Returns the current membership if the change is not allowed. */
+    /** Applies a change with the transition that the change specifies. Returns the current membership if the change is not allowed. */
     public static Membership applyIfAllowed(final Membership current, final MembershipChange change) {
         try {
             return apply(current, change);
@@ -91,7 +91,7 @@ public final class MembershipChanger {
         }
     }
 
-    /** The sets during a change. */
+    /** The sets of node ids while the operations of a change are applied. */
     private static final class Draft {
         private int[] voters;
         private final int[] outgoing;

@@ -22,7 +22,7 @@ final class Inflights {
         configure(maxCount, maxBytes);
     }
 
-    /** Changes the limits. The sent messages stay, even if they exceed the new limits. */
+    /** Changes the limits. Messages that are already in flight are kept, even if they exceed the new limits. */
     void configure(final int newMaxCount, final long newMaxBytes) {
         maxCount = newMaxCount;
         maxBytes = newMaxBytes;

@@ -82,8 +82,8 @@ public final class Progress {
 
     /**
      * Returns the highest index that the member has ever acknowledged to this leader. It is above {@link #matchIndex} if the member has
-     * lost entries and does not have them again yet. Heartbeats contain this index, at most up to the commit index, so the member learns
-     * about its loss.
+     * lost entries and does not have them again yet. Heartbeats contain this index or the commit index, whichever is lower. So the member
+     * learns about its loss.
      */
     public long acknowledgedIndex() {
         return acknowledgedIndex;
@@ -169,7 +169,7 @@ public final class Progress {
         return !paused && (nextIndex <= lastIndex || canBumpCommit(commitIndex));
     }
 
-    /** Returns whether the next append may contain entries. Otherwise it is sent without entries. */
+    /** Returns whether the next append may contain entries. If not, the append is sent without entries. */
     public boolean mayCarryEntries() {
         return state == ProgressState.PROBE || !inflights.isFull();
     }
@@ -271,8 +271,8 @@ public final class Progress {
     }
 
     /**
-     * Handles a member that has lost an unknown number of entries. From now on, only new acknowledgements count. The leader continues at
-     * the same position, because the member may have lost only a few entries.
+     * Handles a member that has lost an unknown number of entries. From now on, only new acknowledgements count. The leader does not send
+     * the whole log again, because the member may have lost only a few entries.
      */
     public void onForgotten() {
         matchIndex = 0;

@@ -8,8 +8,8 @@ import io.balsa.consensus.quorum.ZoneQuorum;
 /**
  * Contains the {@link Progress} of all members and computes the index that a quorum has reached.
  *
- * <p>Members are identified by their slot, which is their position in {@link Membership#memberAt}. Arrays by slot need neither maps nor
- * allocation. Threading: the owner of the core.
+ * <p>Members are identified by their slot, which is their position in {@link Membership#memberAt}. Arrays that are indexed by slot need
+ * neither maps nor allocation. Threading: the owner of the core.
  */
 public final class ProgressTracker {
     private static final Progress[] NO_PROGRESS = {};
@@ -141,8 +141,8 @@ public final class ProgressTracker {
     }
 
     /**
-     * Resets all progress for a new leader. Memory is allocated only here, because in a process with many groups, most nodes never become
-     * leader.
+     * Resets all progress for a new leader. The progress objects are allocated here and not in the constructor, because in a process with
+     * many groups, most nodes never become leader.
      */
     public void reset(final long lastIndex) {
         groupCommit |= membership.needsTwoZones();

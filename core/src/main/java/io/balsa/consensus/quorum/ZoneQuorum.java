@@ -8,8 +8,8 @@ import io.balsa.consensus.membership.Membership;
  *
  * <p>Voters without a zone do not count. Witnesses do not count either, because they store no payloads. The voters of one half of the
  * membership may be in fewer than two zones. The condition could then never be met, so it is not checked for that half. The exception is a
- * membership that {@linkplain Membership#needsTwoZones needs two zones}: the leader then commits nothing. With that exception, commits are
- * safe even if the leader does not know the zones of disconnected members.
+ * membership that {@linkplain Membership#needsTwoZones needs two zones}: the leader then commits nothing. So commits of such a membership
+ * are safe even if the leader does not know the zones of disconnected members.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */
