@@ -10,7 +10,7 @@ public interface AnnouncementHandler {
     AnnouncementHandler NONE = new AnnouncementHandler() {
         @Override
         public void onPeerConnected(final int peerId) {
-            // This node passes on no addresses.
+            // Does nothing, because this node forwards no addresses.
         }
 
         @Override

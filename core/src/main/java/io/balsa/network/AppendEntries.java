@@ -24,7 +24,7 @@ final class AppendEntries {
     private boolean areEmpty;
     private boolean isAnyWithheld;
 
-    /** Uses the bytes between the block and the end of the message. */
+    /** Uses the bytes between the fixed-length SBE block and the end of the message. */
     AppendEntries wrap(final DirectBuffer buffer, final int offset, final int length) {
         this.buffer = buffer;
         this.offset = offset;

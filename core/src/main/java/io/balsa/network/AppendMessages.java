@@ -89,8 +89,8 @@ final class AppendMessages {
         final boolean hasRoom = entries.areEmpty() || log.canTake(entries.length());
         final int takenCount = hasRoom ? entryCount : heldCount(prevIndex, entriesTerm, entryCount);
         if (takenCount < entryCount) {
-            // Ignore the entries, as if the message were lost. The leader sends them again, and there may be space by
-            // then.
+            // The log has no room for the new entries. Ignore them, as if the message were lost. The leader sends them
+            // again, and there may be space by then.
             counters.increment(NetworkCounter.APPENDS_WITHOUT_ROOM);
             if (takenCount == 0) {
                 if (origins.mayFollow(from, term, prevIndex, prevTerm) && !removeOtherTerm(from, term, prevTerm)) {
@@ -104,7 +104,8 @@ final class AppendMessages {
             return null;
         }
         if (takenCount > 0 && entriesTerm != prevTerm && removeOtherTerm(from, term, prevTerm)) {
-            // The log may have no room for the entries. The leader sends them again.
+            // Entries were removed, so the check for room above is out of date. Ignore this message; the leader sends
+            // the entries again.
             return null;
         }
         final long writeFrom =
@@ -115,7 +116,10 @@ final class AppendMessages {
         return null;
     }
 
-    /** If the first entry of the message has term stamps, compares them with the log. Returns whether entries were removed. */
+    /**
+     * If the first entry of the message has term stamps (see {@code TermStamps}), compares them with the log. Returns whether entries were
+     * removed.
+     */
     private boolean removeOtherTerm(final int from, final long term, final long prevTerm) {
         final int offset = entries.offsetAfter(0);
         final long fromIndex =

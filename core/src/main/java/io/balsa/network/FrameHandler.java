@@ -9,7 +9,7 @@ import org.agrona.DirectBuffer;
  */
 public interface FrameHandler {
     /**
-     * Handles a complete message. Its length has been checked, its content has not.
+     * Handles a complete message. The length of the message has been checked, but not its content.
      *
      * @param offset start of the {@link io.balsa.codec.WireFrame} header
      * @param length length of the whole message, including the header

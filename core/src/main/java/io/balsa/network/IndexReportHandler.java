@@ -13,7 +13,7 @@ public interface IndexReportHandler {
      */
     int WITNESS = 65_535;
 
-    /** Called when a connection to a peer is ready. Messages that are sent now arrive before all others. */
+    /** Called when a connection to a peer is ready. Messages that are sent during this call are the first on the connection. */
     void onPeerConnected(int peerId);
 
     /**

@@ -10,8 +10,8 @@ import io.balsa.consensus.RaftInput;
  * Tells the core that its leader is alive while heartbeats wait behind long messages.
  *
  * <p>Only a leader sends append requests, so any bytes of an append request show that the leader is alive. Parts of snapshots are weaker
- * evidence, because other members also send them, for example a former leader. So only a few parts count after each append or heartbeat of
- * the leader. If all parts counted, the node would not start an election until it has the whole snapshot.
+ * evidence, because other members also send them, for example a former leader. So only a few parts count as a sign of life after each
+ * append or heartbeat from the leader. If all parts counted, the node would not start an election until it has the whole snapshot.
  *
  * <p>Threading: the transport's thread. Allocates nothing.
  */

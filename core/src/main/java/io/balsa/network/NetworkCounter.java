@@ -22,7 +22,7 @@ public enum NetworkCounter {
     APPENDS_WITHOUT_ROOM,
     /** Messages that were damaged, too long, invalid or of a wrong version. The connection is closed after each such message. */
     BAD_MESSAGES,
-    /** Connections that did not start with a valid Hello, so the other side is not a member, or not Balsa. */
+    /** Connections that did not start with a valid Hello, so the other side is not a member, or is not a Balsa node. */
     BAD_HANDSHAKES,
     /** Connections closed because the handshake took too long. */
     HANDSHAKE_TIMEOUTS,

@@ -193,7 +193,7 @@ public final class PeerDispatcher implements FrameHandler {
         return true;
     }
 
-    /** Checks everything except the values. Returns a description of the error, or null. */
+    /** Checks everything except the values of the message's fields. Returns a description of the error, or null. */
     private @Nullable String checkHead(
             final DirectBuffer buffer, final int offset, final int length, final FrameChecksum checksum) {
         if (length < PeerMessage.MIN_LENGTH) {
@@ -318,7 +318,8 @@ public final class PeerDispatcher implements FrameHandler {
         if (PeerMessage.isOutOfRange(term, commitIndex, readRound)) {
             return "number out of range";
         }
-        // This node may have a different entry with the same index and term. It must not commit that entry.
+        // If the logs have different origins, this node may have a different entry with the same index and term as the
+        // leader's. It must not commit that entry.
         if (origins.mayFollow(from, term, commitIndex, term)) {
             raft.onHeartbeat(from, term, commitIndex, readRound);
         }
@@ -349,7 +350,8 @@ public final class PeerDispatcher implements FrameHandler {
                 || PeerMessage.isOutOfRange(priority, commitIndex, commitTerm)) {
             return "number out of range";
         }
-        // If the sender lacks a committed entry, its log counts as empty, whatever its length. Its term still counts.
+        // If the sender lacks an entry that is committed on this node, the sender's log counts as empty, whatever its
+        // length. Its term still counts.
         final boolean isBehind = origins.isBehind(from);
         raft.onVoteRequest(
                 from,

@@ -109,7 +109,7 @@ final class PeerOrigin {
 
     /**
      * Returns whether only one log has an origin, and the other log may once have contained the same origin. An older release may have
-     * deleted that entry.
+     * deleted the entry with the origin.
      */
     private boolean isUnseen() {
         return own.get().isKnown()

@@ -169,7 +169,10 @@ public final class PeerOrigins implements OriginRules {
                 && numberOf(knownId) != numberOf(leaderId);
     }
 
-    /** Returns the number of the origin of this node, or of the origin that a peer has sent on its current connection. */
+    /**
+     * Returns the random number that identifies the origin of a member's log. For a peer, this is the origin that it has sent on its
+     * current connection.
+     */
     public long numberOf(final int memberId) {
         if (memberId == nodeId) {
             return own.get().number();
@@ -202,8 +205,9 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns whether both logs have the same index and term at a place where their entries must differ. If the index is beyond this node's
-     * log, the last entry of this log is compared. If its term is equal, the core would wrongly assume that the peer has the same entry.
+     * Returns whether both logs have the same index and term at an index where their entries must differ, because their origins differ. If
+     * the index is beyond this node's log, the last entry of this log is compared. If its term is equal, the core would wrongly assume that
+     * the peer has the same entry.
      */
     private boolean agreesWhereItCannot(final PeerOrigin peer, final long index, final long term) {
         final long heldIndex = Math.min(index, raft.lastIndex());

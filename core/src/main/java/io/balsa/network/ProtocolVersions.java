@@ -22,7 +22,7 @@ public record ProtocolVersions(int oldest, int newest) {
     public static final int FOLLOWER_READS = 2;
     /** From this version on, nodes send the origin of their logs. */
     public static final int LOG_ORIGINS = 3;
-    /** From this version on, a node reads the limit for responses from the log. */
+    /** From this version on, a node reads the maximum response length from the log. */
     public static final int RESPONSE_LIMIT = 3;
     /** From this version on, a node reads the command version from the log and from snapshots. */
     public static final int COMMAND_VERSIONS = 3;

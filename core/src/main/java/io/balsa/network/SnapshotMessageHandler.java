@@ -19,7 +19,7 @@ public interface SnapshotMessageHandler {
 
     /**
      * Called for an offer from a leader that this node must not follow at the moment. That leader keeps waiting for an answer, even if this
-     * node follows it later.
+     * node starts to follow that leader later.
      */
     default void onIgnoredOffer(final int from, final long term, final SnapshotId id) {
         // Optional: only a group with origins ignores offers.
@@ -48,7 +48,7 @@ public interface SnapshotMessageHandler {
      */
     void onSnapshotGone(int from, SnapshotId newest);
 
-    /** Called when the sender reports that its snapshot transfer has ended. The offer may have come from this node. */
+    /** Called when the sender reports that its snapshot transfer has ended. This node may be the leader that offered the snapshot. */
     void onSnapshotEnded(int from, long term, long index, boolean succeeded);
 
     /** Called when the connection to a member has ended. Messages that were being sent may be lost. */

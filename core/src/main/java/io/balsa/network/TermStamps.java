@@ -22,8 +22,8 @@ import org.agrona.MutableDirectBuffer;
  *
  * <p>So the first entry of each term contains a random number, the stamp of the term. It also repeats the stamp of the previous term
  * ({@link TermStart}). A follower must store the first entry of its leader's term before the leader can count that follower for a commit.
- * When the follower receives this entry, it compares both stamps with its own log. If the first stamp differs, the current term has two
- * leaders. If the second stamp differs, the previous term had two leaders.
+ * When the follower receives this entry, it compares both stamps with its own log. If the stamp of the current term differs, the current
+ * term has two leaders. If the repeated stamp differs, the previous term had two leaders.
  *
  * <p>A stamp is not compared if an older release started the term, or if a log no longer has the entry. If the entry is damaged but
  * committed, it counts as missing, because the node may never need it again. If the entry is damaged and not committed, the node stops.
@@ -43,8 +43,8 @@ public final class TermStamps {
     private long reportedDamageIndex;
 
     /**
-     * Creates the stamps of a process. The stamp comes from the seed of the core. So this seed must be random, and must change with each
-     * restart.
+     * Creates the stamps of a process. The stamp that this node writes as leader is derived from the random seed of the core. So this seed
+     * must be random, and must change with each restart.
      */
     public TermStamps(final Raft raft, final LogStore log) {
         this.raft = raft;

@@ -41,7 +41,7 @@ public interface Transport extends AutoCloseable {
      * @param peers may include this node. Connections to nodes that are not in this list are closed, and the handler is not notified
      */
     default void setPeers(final Collection<PeerAddress> peers) {
-        // Optional: without it, all members must be in the settings.
+        // Optional: if a transport does not implement this method, all members must be in the settings.
     }
 
     /**
@@ -49,7 +49,7 @@ public interface Transport extends AutoCloseable {
      * know this node, or may look for it at a former address.
      */
     default void introduce(final Announcement own) {
-        // Optional: without it, all members must be in the settings.
+        // Optional: if a transport does not implement this method, all members must be in the settings.
     }
 
     /**

@@ -25,8 +25,8 @@ final class WitnessEntries {
 
     private final FrameChecksum checksum = new FrameChecksum();
     /**
-     * Checks the entries of the log, which are in changing buffers. A {@link FrameChecksum} would allocate memory whenever the buffer
-     * changes.
+     * Verifies the checksums of log entries, which are not always in the same buffer. A {@link FrameChecksum} would allocate memory
+     * whenever the buffer changes.
      */
     private final CRC32C crc = new CRC32C();
 

@@ -78,7 +78,7 @@ final class Wire {
         update(session);
     }
 
-    /** Ends a session and starts a new one, unless this has already happened. */
+    /** Ends the given session and starts a new one, unless the given session has already ended. */
     synchronized void reset(final int endedSession) {
         update(session == endedSession ? DOWN : session);
     }

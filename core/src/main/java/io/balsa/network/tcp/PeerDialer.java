@@ -77,7 +77,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private Phase phase = Phase.PAUSED;
     /** Whether the next attempt starts without a pause. */
     private boolean isDueNow = true;
-    /** Whether the current or last attempt is an Introduction. */
+    /** Whether the current or last attempt to connect sends an Introduction instead of a Hello. */
     private boolean isIntroducing;
     /** Number of attempts that are left to send a Hello before the next Introduction. */
     private int helloAttempts;
@@ -89,7 +89,10 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private long limitNs;
 
     private @Nullable SocketChannel channel;
-    /** The last failure of each kind of attempt. Keeping both avoids logging a repeated failure again when the two kinds alternate. */
+    /**
+     * The last failure of a Hello and of an Introduction. Keeping both avoids logging a repeated failure again when the two kinds
+     * alternate.
+     */
     private String helloFailure = "";
 
     private String introductionFailure = "";

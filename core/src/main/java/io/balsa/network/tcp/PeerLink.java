@@ -313,7 +313,7 @@ final class PeerLink implements Consumer<SelectionKey> {
     }
 
     private boolean take(final DirectBuffer buffer, final int offset, final int length) {
-        // A keep-alive is the shortest message. So for all other messages, this comparison is the only cost.
+        // A keep-alive is the shortest message. So a longer message is passed on without reading its type.
         if (length > KEEP_ALIVE_LENGTH) {
             return handler.onFrame(peerId, buffer, offset, length);
         }

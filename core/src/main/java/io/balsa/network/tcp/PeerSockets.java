@@ -63,7 +63,7 @@ final class PeerSockets {
         }
     }
 
-    /** Closes a channel. If this fails, the channel is closed nevertheless. */
+    /** Closes a channel. If this fails, the channel still counts as closed. */
     static void close(final Channel channel) {
         try {
             channel.close();

@@ -21,7 +21,7 @@ final class ReconnectBackoff {
         this.pauseNs = minNs;
     }
 
-    /** Returns the next pause in nanoseconds, between 50% and 100% of the current pause. */
+    /** Returns the next pause in nanoseconds: a random 50% to 100% of {@code pauseNs}. Then doubles {@code pauseNs}, up to its limit. */
     long nextPauseNs() {
         final long current = pauseNs;
         pauseNs = current > maxNs / 2 ? maxNs : current * 2;
@@ -29,7 +29,7 @@ final class ReconnectBackoff {
         return half + random.nextLong(current - half + 1);
     }
 
-    /** Returns to the shortest pause. */
+    /** Resets the pause to its minimum. */
     void reset() {
         pauseNs = minNs;
     }

@@ -127,7 +127,7 @@ final class SendQueue {
         try {
             written = (int) (count == 1 ? channel.write(gathered[0]) : channel.write(gathered, 0, count));
         } finally {
-            // The body is borrowed. If this array kept a reference to it, it would keep a log segment in memory.
+            // The body is borrowed. A reference to it in this array would keep a log segment in memory.
             gathered[0] = nothing;
             gathered[1] = nothing;
             gathered[2] = nothing;
@@ -138,7 +138,8 @@ final class SendQueue {
 
     private void remove(final int count) {
         length -= count;
-        // If the queue is empty, it starts again at the front. So the data usually has only one part.
+        // If the queue is empty, it starts again at the front. So the data usually does not wrap around the end of the
+        // ring.
         head = length == 0 ? 0 : wrapped(head + count);
     }
 

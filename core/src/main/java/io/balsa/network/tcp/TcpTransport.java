@@ -84,8 +84,9 @@ public final class TcpTransport implements Transport {
             final TcpSettings settings,
             final NetworkCounters counters) {
         handshake = new Handshake(identity, versions);
-        // After a restart, the attempts have higher numbers than before. If the clock was set back, an old connection
-        // on the other side blocks new ones. This lasts until the other side notices that the old connection is silent.
+        // The numbers of connection attempts begin with the start time, so they are higher after a restart. If the
+        // clock was set back, an old connection on the other side blocks new ones. This lasts until the other side
+        // notices that the old connection is silent.
         final long firstAttempt = startMs << ATTEMPT_BITS;
         newPeer = address -> {
             final PeerLink link = new PeerLink(address.nodeId(), handshake, handler, settings, counters);
