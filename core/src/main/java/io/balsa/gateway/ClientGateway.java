@@ -107,8 +107,8 @@ public final class ClientGateway implements ClientPort {
 
     @Override
     public int takeIn() {
-        // Accept no client before the first doWork has set the time. Its connection would seem to have been silent for
-        // a long time.
+        // Accept no client before the first doWork has set the time. Otherwise the client's connection would seem to
+        // have been silent for a long time.
         return started ? localAcceptor.poll() : 0;
     }
 

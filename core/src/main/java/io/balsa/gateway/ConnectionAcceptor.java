@@ -32,7 +32,7 @@ final class ConnectionAcceptor implements Consumer<SelectionKey>, AutoCloseable 
     private final GatewayCounters counters;
     private final ServerSocketChannel listener;
     private final SelectionKey key;
-    /** Paused until the first call of {@link #resume}, which sets the time. */
+    /** Whether accepting is paused. It starts paused, until the first call of {@link #resume}, which sets the time. */
     private boolean paused = true;
 
     private boolean hasWarned;

@@ -26,7 +26,7 @@ final class ConnectionBuffers {
     private ByteBuffer[] spare = new ByteBuffer[KEPT_SPARE];
     private int spareCount;
     private long bufferCount;
-    /** Smallest number of unused buffers since the last trim. */
+    /** Smallest number of unused buffers in the current interval. The method {@code trim} starts each interval. */
     private int leastSpareCount;
 
     private long trimmedNs;

@@ -260,7 +260,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return bytes;
     }
 
-    /** Stops reading. The node does so if the ingress ring is full, which slows the client down. */
+    /** Stops reading. The node does so to slow the client down while the ingress ring is full. */
     void pauseReading() {
         if (!readPaused) {
             readPaused = true;

@@ -57,8 +57,8 @@ final class GatewayLocalPort implements LocalPort {
         final LocalLink nodeSide = link.otherSide();
         arrived.add(nodeSide);
         signal();
-        // Check this after adding the connection. The port may be closing right now. Then either the port removes the
-        // connection from the queue, or this check sees that the port is closed.
+        // Check whether the port is closed only after adding the connection, because the port may be closing right now.
+        // Then either the port removes the connection from the queue, or this check sees that the port is closed.
         if (closed) {
             arrived.remove(nodeSide);
             return null;

@@ -30,7 +30,8 @@ final class LocalLink implements Link {
     }
 
     /**
-     * Creates the side of the client. Data that is longer than a pipe is transferred in pieces, and each piece costs two wake-ups.
+     * Creates the client's side of a new connection. Data that is longer than a pipe is transferred in pieces, and each piece costs two
+     * wake-ups.
      *
      * @param sendBytes number of bytes that the client wants to write at once
      * @param answerBytes length of the longest answer

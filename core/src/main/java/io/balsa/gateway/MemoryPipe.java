@@ -43,7 +43,7 @@ final class MemoryPipe {
 
     /** Returns the number of bytes read, 0 if there are none yet, or -1 at the end of the stream. */
     int read(final ByteBuffer target) {
-        // Read the flag before the write position. If the flag is set, the position then includes all bytes.
+        // Read the "ended" flag before the write position. If the flag is set, the position then includes all bytes.
         final boolean isLast = ended;
         final long position = readPosition.getPlain();
         final int available = (int) (writePosition.get() - position);

@@ -37,7 +37,7 @@ final class ReplyWriter {
     private final ConnectionTable connections;
     private final GatewayCounters counters;
 
-    /** The longest frame that the client accepts, according to the limits in the welcome. */
+    /** The longest frame that the client accepts, according to the limits in the welcome message that it got. */
     private final int largestFrame;
 
     private final GatewayConnection[] toFlush;
@@ -117,8 +117,8 @@ final class ReplyWriter {
             final int bodyLength) {
         final int headLength = ClientFrame.HEAD_LENGTH + CommandReplyEncoder.BLOCK_LENGTH;
         if (headLength + bodyLength > largestFrame) {
-            // The limit in the log is higher than this node's own limit. The client would treat the long frame as
-            // damaged and repeat the command forever.
+            // The response length that the log allows is higher than this node's own setting. The client would treat
+            // the long frame as damaged and repeat the command forever.
             commandReply(connection, sessionId, sequence, ResponseStatus.RESPONSE_TOO_LARGE.code(), body, offset, 0);
             return;
         }

@@ -283,8 +283,8 @@ final class RequestDispatcher {
             writer.reconnect(connection, leadership.leaderId());
             return Verdict.TAKEN;
         }
-        // Check this before the session is routed to this connection. Otherwise, another user would get the replies of
-        // the session.
+        // Check the owner of the session before the session is routed to this connection. Otherwise, another user would
+        // get the replies of the session.
         final Decision decision = mayUse(connection, sessionId);
         if (decision == Decision.LATER) {
             return Verdict.BLOCKED;
@@ -320,7 +320,7 @@ final class RequestDispatcher {
             final GatewayConnection connection, final DirectBuffer buffer, final int offset, final int length) {
         final boolean isRelaxed = header.templateId() == RelaxedQueryDecoder.TEMPLATE_ID;
         final int headLength = MessageHeaderDecoder.ENCODED_LENGTH + header.blockLength();
-        // Both messages start with the same field.
+        // Query and RelaxedQuery start with the same field, so one decoder reads that field of both.
         query.wrap(
                 buffer,
                 offset + MessageHeaderDecoder.ENCODED_LENGTH,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The client sends all unanswered commands again on the new connection. The commands left on the old connection would only be applied as
  * duplicates, or too late.
  *
- * <p>There is room for one session per connection. Threading: the gateway's thread.
+ * <p>Each connection serves at most one session. Threading: the gateway's thread.
  */
 final class SessionRoutes {
     private static final float LOAD_FACTOR = 0.5f;
