@@ -87,7 +87,8 @@ public interface StateMachine extends AutoCloseable {
      * <p>After a restart, the node loads its newest snapshot, if there is one, and applies all later commands again. So if the state is in a
      * database, the state machine must discard the data that was flushed before the restart.
      *
-     * @param appliedIndex index of the last applied entry. The batch may also include some of the timers that the next entry causes to expire
+     * @param appliedIndex index of the last applied entry. The next entry may cause timers to expire, and the batch may already include
+     *     some of these timers
      */
     default void onBatchEnd(final long appliedIndex) {}
 

@@ -145,7 +145,7 @@ public final class StateMemory implements AutoCloseable {
         }
     }
 
-    /** The limit. It is computed at the first use, which is the start of a node. */
+    /** The limit for memory outside the heap. It is computed at the first use, which is the start of a node. */
     private static final class Limit {
         static final BufferPoolMXBean DIRECT_BUFFERS =
                 ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()

@@ -36,8 +36,9 @@ public interface Timers {
     long expiryMs(long timerId);
 
     /**
-     * During {@link TimedStateMachine#onTimer}, returns the term of the leader that has let the timer expire. At all other times, it
-     * returns 0. Between two terms, the clock may jump: the cluster had no leader, or the clock of the new leader is ahead.
+     * During {@link TimedStateMachine#onTimer}, returns the term of the leader whose entry advanced the clock to the expiry of the timer.
+     * At all other times, it returns 0. Between two terms, the clock may jump: the cluster had no leader, or the clock of the new leader is
+     * ahead.
      */
     long expiryTerm();
 
