@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the thread of the {@link MonitoringPort}.
  */
 final class HttpConnection implements AutoCloseable {
-    /** Maximum length of a request. Requests have no body, so this only needs to hold the headers of a browser. */
+    /** Maximum length of a request. Requests have no body, so the limit only needs to cover the headers that a browser sends. */
     private static final int MAX_REQUEST_BYTES = 16 << 10;
 
     private static final String END_OF_HEADERS = "\r\n\r\n";
@@ -70,7 +70,7 @@ final class HttpConnection implements AutoCloseable {
         return !write(answer);
     }
 
-    /** Writes as much as the socket accepts. Returns whether nothing is left. */
+    /** Writes as much as the socket accepts. Returns whether all bytes of the source were written. */
     private boolean write(final ByteBuffer source) throws IOException {
         while (source.hasRemaining()) {
             final int length = Math.min(transfer.capacity(), source.remaining());

@@ -4,8 +4,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Remembers the newest reasons that were logged, so that the owner logs each of them only once. Otherwise, a rejected client that retries
- * forever would fill the log.
+ * Remembers the texts that were logged most recently, such as the reason for a rejection, so that each text is logged only once. Otherwise,
+ * a rejected client that retries forever would fill the log.
  *
  * <p>Threading: any thread.
  */

@@ -75,7 +75,7 @@ public final class MonitoringPort implements AutoCloseable {
         try {
             thread.start();
         } catch (final OutOfMemoryError e) {
-            // The system allows no more threads.
+            // The operating system cannot create another thread.
             CloseHelper.quietCloseAll(opened);
             throw e;
         }

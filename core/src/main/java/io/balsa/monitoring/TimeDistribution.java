@@ -81,7 +81,7 @@ public final class TimeDistribution {
         return counts[bucket];
     }
 
-    /** Returns the number of samples in all buckets up to this one. */
+    /** Returns the number of samples in the given bucket and in all lower buckets. */
     public long countUpTo(final int bucket) {
         return Arrays.stream(counts, 0, bucket + 1).sum();
     }
@@ -107,7 +107,8 @@ public final class TimeDistribution {
      * Estimates a percentile. Assumes that the samples in each bucket are evenly distributed.
      *
      * @param part the percentile as a fraction, 0 to 1, for example 0.99
-     * @return the percentile in nanoseconds, or 0 if there are no samples. A percentile above the highest limit is returned as that limit
+     * @return the percentile in nanoseconds, or 0 if there are no samples. A percentile above the highest bucket limit (10 s) is returned
+     *     as that limit
      */
     public long quantileNs(final double part) {
         final double rank = part * count();

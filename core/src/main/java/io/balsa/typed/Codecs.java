@@ -3,7 +3,7 @@ package io.balsa.typed;
 import java.util.function.ToIntFunction;
 
 /**
- * The types of a service and how they are encoded. Define it as a constant that the state machine and the clients share.
+ * The types of a service and how they are encoded. Define this record as a constant that the state machine and the clients share.
  *
  * @param <C> commands, which change the state
  * @param <Q> queries, which only read the state

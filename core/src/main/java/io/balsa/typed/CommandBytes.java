@@ -54,10 +54,11 @@ final class CommandBytes {
         try {
             return codecs.commands().decode(encoded);
         } catch (final Exception e) {
-            // This can be a checked exception if the codec is written in Kotlin, for example.
+            // Catch checked exceptions, too. A codec that is written in Kotlin, for example, can throw them.
             warn(entry.index(), e);
             final CommandRejectedException rejection = unreadable();
-            // Keep the cause. If it is a local error, such as a lack of memory, the node finds it there and stops.
+            // Keep the cause. The node inspects it, and stops if it is an error of this machine, such as a lack of
+            // memory.
             rejection.initCause(e);
             throw rejection;
         }
@@ -68,7 +69,10 @@ final class CommandBytes {
                 "the service cannot read this command; send it with a TypedClient that has the codecs of the service");
     }
 
-    /** Logs an unreadable command. Only the 1st, 2nd, 4th, 8th and so on are logged, because a client may repeat such commands forever. */
+    /**
+     * Logs an unreadable command. Only the 1st, 2nd, 4th, 8th (and so on) unreadable command is logged, because a client may repeat such
+     * commands forever.
+     */
     private static void warn(final long index, final Exception cause) {
         if (Long.bitCount(UNREADABLE.incrementAndGet()) == 1) {
             LOG.log(

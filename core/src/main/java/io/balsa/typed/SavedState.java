@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A copy of the saved state of a service, which is written while the service continues. */
+/** A copy of the saved state of a service, which is written to a snapshot while the service continues to apply commands. */
 final class SavedState implements StateSnapshot {
     private static final System.Logger LOG = System.getLogger("io.balsa.typed");
     /** If saving the state takes longer than this, a warning is logged. The value is a quarter of the shortest default election timeout. */
@@ -39,9 +39,9 @@ final class SavedState implements StateSnapshot {
     }
 
     /**
-     * Copies the bytes. An {@code OutOfMemoryError} is replaced with an exception that has no cause, because the state is still intact. The
-     * error would stop the node, even as the cause of an exception. It would also stop all other nodes, because they save a state of the same
-     * size.
+     * Copies the bytes. An {@code OutOfMemoryError} need not stop the node, because the state is still intact. So it is replaced with an
+     * exception. That exception has no cause, because the error would stop the node even as a cause. The same error would also stop all
+     * other nodes, because they save a state of the same size.
      */
     private static byte[] copy(final Supplier<byte[]> save) {
         try {
