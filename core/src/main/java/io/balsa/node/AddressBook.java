@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Each node decides its own address. It announces the address with a generation number, and the highest generation wins. So all members
  * that have exchanged their announcements know the same addresses, regardless of the order of the messages.
  *
- * <p>A member that announces no address may be missing from the settings of a node that joined later. So members also pass on the addresses
- * in their settings, with the generation {@link Announcement#FROM_SETTINGS}. Such an address never replaces an address in the receiver's
- * own settings.
+ * <p>A member that announces no address may be missing from the settings of a node that joined later. So members also forward the addresses
+ * from their own settings, with the generation {@link Announcement#FROM_SETTINGS}. Such an address never replaces an address in the
+ * receiver's own settings.
  *
  * <p>Announcements are not in the log, because a commit needs a connected majority. If most nodes have moved, they can connect only after
  * they know the new addresses. A wrong address does not endanger the data, because both sides of a connection check each other's ids.
@@ -27,18 +27,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class AddressBook {
     /**
-     * Maximum number of announcements. The announcements of former members are kept while there is space, so that their ids are not used
-     * again.
+     * Maximum number of announcements. The announcements of former members are kept while the book has space, so that their ids are not
+     * used again.
      */
     static final int CAPACITY = 128;
 
-    /** Placeholder address for a record that only reserves an id. Every real address replaces it. */
+    /** Placeholder address for an announcement that only reserves an id. Every real address replaces it. */
     static final String UNKNOWN = "";
 
     private final NodeConfig config;
     private final IntPredicate isNeeded;
     private final NavigableMap<Integer, Announcement> announced = new TreeMap<>();
-    /** The newest announcement that gives a different address for this node, null for none. */
+    /** The newest received announcement that gives this node an address other than its actual one, null for none. */
     private @Nullable Announcement rival;
 
     private int changeCount;
@@ -53,7 +53,8 @@ final class AddressBook {
         this.config = config;
         this.isNeeded = isNeeded;
         stored.forEach(announcement -> announced.put(announcement.nodeId(), announcement));
-        // If the node has announced an address before, it must replace that address even without the setting advertise.
+        // A node that has announced an address before must announce its current address, even if the setting
+        // "advertise" is not set. Otherwise, the members would keep the old address.
         final Announcement own = own();
         if (own == null ? config.isAdvertised() : !config.self().isWildcard()) {
             mergeFirstHand(new Announcement(config.nodeId(), 1, config.self().address()));
@@ -143,7 +144,7 @@ final class AddressBook {
 
     /**
      * Adds an announcement that comes directly from the node that it describes. The announcement is valid even with a low generation,
-     * because that node may have lost its disk.
+     * because that node may have lost its disk, where its last generation number was stored.
      */
     void mergeFirstHand(final Announcement announcement) {
         final Announcement known = announced.get(announcement.nodeId());
@@ -156,9 +157,9 @@ final class AddressBook {
     }
 
     /**
-     * Handles a conflict: the members have a different address for this node. If this node has its own announcement, it repeats the
-     * announcement with a higher generation. Otherwise, another machine may have replaced this node, so this node does not overwrite that
-     * machine's address.
+     * Handles a conflict: the members have a different address for this node. If this node has announced an address, it announces that
+     * address again with a higher generation. If it has announced none, it leaves the other address in place, because another machine may
+     * have replaced this node.
      *
      * @return the other address, null if none has arrived since the last call
      */

@@ -34,7 +34,7 @@ final class AddressExchange implements AnnouncementHandler {
 
     /**
      * Minimum time between two announcements that correct the address of this node. Two processes with the same node id would otherwise
-     * answer each other without a pause.
+     * overwrite each other's address in a tight loop.
      */
     private static final int RIVAL_MS = 1_000;
 
@@ -91,7 +91,7 @@ final class AddressExchange implements AnnouncementHandler {
         known = config.members();
     }
 
-    /** Sets the ports that need the addresses. Called before the first duty cycle. */
+    /** Sets the transport and the client port, which both need the addresses. Called before the first duty cycle. */
     void connect(final Transport transport, final ClientPort clients) {
         ports = new Ports(transport, new AnnouncementPublisher(transport, NodeParts.GROUP_ID), clients);
         update();
@@ -115,7 +115,7 @@ final class AddressExchange implements AnnouncementHandler {
         return book.nodeIds().max().orElse(0);
     }
 
-    /** Records the id of a node that has joined and does not run yet. */
+    /** Records the id of a node that was added to the cluster but is not running yet. */
     void reserve(final int nodeId) {
         book.reserve(nodeId);
         update();
@@ -268,8 +268,8 @@ final class AddressExchange implements AnnouncementHandler {
             return isReserved;
         }
         book.merge(announcement);
-        // A member that announces no address does not introduce itself. It becomes a guest anyway, because it may be
-        // the leader, from which this node must learn the membership.
+        // A member that announces no address never connects to introduce itself. Make it a guest anyway: it may be the
+        // leader, and this node must learn the membership from the leader.
         if (isSilent && nodeId != config.nodeId() && peer(nodeId) == null && book.find(nodeId) != null) {
             admit(nodeId);
             hasNewGuest = true;

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * repeated later.
  *
  * <p>The operator may change the address of a node in the setting {@code members}. That address then replaces the stored record, so the
- * operator can move all nodes at once. The new address gets the next generation. Otherwise, members that still run would bring back the
- * former address.
+ * operator can move all nodes at once. The new address gets the next generation. Otherwise, members that are still running would overwrite
+ * it with the former address.
  *
  * <p>Threading: {@link #doWork} runs on the thread for disk work. The consensus duty cycle calls the other methods.
  */
@@ -77,7 +77,8 @@ final class AddressFile implements Agent {
                     valid.add(announcement);
                 }
             }
-            // Rewrite the file. Otherwise, a replaced record would be valid again if the setting were changed back.
+            // Rewrite the file. Otherwise, a replaced record would become valid again if the operator restored the old
+            // value of the setting "members".
             if (isOutdated || valid.size() < count) {
                 write(List.copyOf(valid));
             }
@@ -101,7 +102,8 @@ final class AddressFile implements Agent {
             return null;
         }
         final Announcement announcement = new Announcement(stored.memberId(), stored.generation(), stored.address());
-        // The node always keeps its own record, because its next address needs a higher generation.
+        // The node always keeps the record of its own address, because its next announcement needs a higher generation
+        // than that record.
         if (stored.memberId() == config.nodeId() || stored.settingChecksum() == settingChecksum(stored.memberId())) {
             return announcement;
         }
@@ -109,7 +111,10 @@ final class AddressFile implements Agent {
         return replacement(announcement);
     }
 
-    /** Converts an entry of the settings into the next announcement for that node. Returns null if that is not possible. */
+    /**
+     * Returns an announcement that replaces {@code former}: it has the address from the setting {@code members}, and the next generation.
+     * Returns null if the setting has no usable address, or if {@code former} cannot have a next generation.
+     */
     private @Nullable Announcement replacement(final Announcement former) {
         final Member entry = config.member(former.nodeId());
         if (entry == null || entry.isWildcard() || former.generation() == Announcement.FROM_SETTINGS) {
@@ -138,7 +143,7 @@ final class AddressFile implements Agent {
         return "address-file";
     }
 
-    /** Writes the requested content. Always returns 0, because the write creates no further work. */
+    /** Writes the requested content. Always returns 0 as the amount of work, because the write creates no further work. */
     @Override
     public int doWork() {
         if (!hasFailed || clock.nanoTime() - retryAtNs >= 0) {

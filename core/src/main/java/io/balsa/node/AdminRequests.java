@@ -33,7 +33,7 @@ final class AdminRequests {
     private final MembershipRequests memberships;
     private final Newcomers newcomers;
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
-    /** Transfers in the order in which the core ends them. */
+    /** Leadership transfers in progress, in the order in which the consensus core will end them. */
     private final ArrayDeque<Transfer> transfers = new ArrayDeque<>();
 
     private volatile boolean closed;
@@ -120,7 +120,7 @@ final class AdminRequests {
 
     private void ask(final Request request) {
         requests.add(request);
-        // This method adds the request and then checks the flag. close sets the flag and then empties the queue. So at
+        // This method adds the request and then reads "closed". close() sets "closed" and then empties the queue. So at
         // least one of the two methods sees the request.
         if (closed) {
             refuseRequests();
@@ -133,8 +133,8 @@ final class AdminRequests {
     }
 
     /**
-     * Starts the new requests. Requests that arrive meanwhile wait for the next cycle. The callback of a rejected request may repeat that
-     * request, and this cycle would then never end.
+     * Starts the new requests. Requests that arrive meanwhile wait for the next cycle. Otherwise this cycle could run forever, because the
+     * callback of a rejected request may send that request again.
      */
     int doWork() {
         int work = memberships.confirm();
@@ -176,8 +176,8 @@ final class AdminRequests {
     }
 
     /**
-     * Handles the end of a transfer, and completes the requests for that transfer. A later request for the same node stays open if a
-     * request for another node came in between.
+     * Handles the end of a leadership transfer, and completes the oldest requests with that target. For example, if the requested targets
+     * are 2, 3, 2, the end of the first transfer completes only the first request.
      */
     void onTransferEnded(final int targetId, final boolean succeeded) {
         while (!transfers.isEmpty() && transfers.element().targetId() == targetId) {

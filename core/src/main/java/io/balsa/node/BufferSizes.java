@@ -9,7 +9,10 @@ import org.agrona.BitUtil;
  * maximum lengths of commands and responses.
  */
 final class BufferSizes {
-    /** A record with its header may use at most an eighth of a ring. The factor 16 leaves space for the header. */
+    /**
+     * A ring buffer is at least this many times as long as its largest command or response. A record may use only an eighth of a ring; the
+     * factor is 16 and not 8 because the record also has a header.
+     */
     private static final int RECORDS_IN_A_RING = 16;
     /**
      * Minimum number of maximum-size commands that a log buffer must hold. So a command does not have to wait until the previous one is
@@ -17,8 +20,8 @@ final class BufferSizes {
      */
     private static final int LEAST_COMMANDS_IN_THE_LOG = 2;
     /**
-     * Default number of maximum-size commands that a log buffer holds. It is above the minimum, because more commands can arrive during a
-     * sync.
+     * Default number of maximum-size commands that a log buffer holds. The default is above the minimum, because further commands can
+     * arrive during a sync.
      */
     private static final int COMMANDS_IN_THE_LOG = 4;
 
@@ -77,8 +80,8 @@ final class BufferSizes {
     }
 
     /**
-     * Sets the buffer size of connections. A buffer of a connection always has space for the largest message from or to a client. A smaller
-     * setting is raised and not rejected, because a new release may make these messages longer.
+     * Sets the buffer size of connections. A buffer of a connection always has space for the largest message from or to a client. If the
+     * configured size is too small for that, it is raised and not rejected, because a new release may make these messages longer.
      */
     private void connections() {
         final int messageBytes = ClientFrame.largestLength(

@@ -51,7 +51,7 @@ public final class ChangeException extends RuntimeException {
     }
 
     /**
-     * The change was rejected because the remaining voters would need a node that is not available.
+     * The change was rejected because a node is not available, and the remaining voters would have no majority without it.
      *
      * @param refusal {@link Refusal#NOT_CONNECTED} or {@link Refusal#NOT_CAUGHT_UP}
      */

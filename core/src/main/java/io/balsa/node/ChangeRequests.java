@@ -96,13 +96,14 @@ final class ChangeRequests {
             return null;
         }
         if (operation == ClusterOperation.LIFT_ZONES.value()) {
-            // Otherwise the leader cannot commit while a zone is unreachable, so its state stays outdated.
+            // Let the leader commit its first entry with only one zone. Otherwise, while a zone is unreachable, the
+            // leader's state would stay outdated, and this request would be delayed forever.
             adminRequests.commitFirstEntryInOneZone();
         }
         return new Outcome(ResponseStatus.CHANGE_DELAYED, "the leader has not applied an entry of its term yet");
     }
 
-    /** Answers the requests that have ended. Returns their number. */
+    /** Answers the requests whose change has succeeded or failed. Returns their number. */
     int doWork() {
         final int count = waiting.size();
         if (count > 0) {

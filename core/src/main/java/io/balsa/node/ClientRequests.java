@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles client requests: appends commands to the log at the index that {@link Raft#propose} gives them, and queues queries.
  *
- * <p>A request that must wait stays in the ring, together with all later requests. A request that this node cannot handle is rejected, and
- * removed from the ring.
+ * <p>A request that must wait stays in the ingress ring, together with all later requests. A request that this node cannot handle is
+ * rejected, and removed from the ring.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -66,7 +66,7 @@ final class ClientRequests implements IngressHandler {
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
     private final UnsafeBuffer sessionOpen = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
-    /** Text with which a witness or a closing node rejects all reads. Null on any other node. */
+    /** The reason that a witness or a closing node sends when it rejects a read. Null on any other node. */
     private @Nullable UnsafeBuffer whyNoReads;
 
     private boolean closing;
@@ -104,8 +104,8 @@ final class ClientRequests implements IngressHandler {
     int startCycle() {
         final int count = clock.startCycle();
         if (clock.isBlocked()) {
-            // The log has no room for the entry that lets a timer expire. Treat this like a rejected write, so that
-            // another node becomes leader even if no client writes anything.
+            // The log has no room for the time entry that would make a due timer expire. Treat this like a rejected
+            // write, so that another node becomes leader even if no client writes anything.
             hasRoom(clock.entryBytes());
         }
         return count;
@@ -175,8 +175,8 @@ final class ClientRequests implements IngressHandler {
 
     /**
      * Returns whether all members respect the maximum response length that the log sets for a session. A member with an older release
-     * ignores this limit, and would store different responses. A member that is not connected counts as old, because its release is not
-     * known.
+     * ignores this limit, and would store different responses. A member that is not connected is assumed to run an older release, because
+     * its release is not known.
      */
     private boolean doAllLimitResponses() {
         final Membership members = raft.membership();
@@ -212,8 +212,8 @@ final class ClientRequests implements IngressHandler {
         if (!canRead()) {
             return refuseRead(connectionId, correlationId);
         }
-        // If the queue is full, the query stays in the ring and gets a new read number next time. The unused number
-        // does no harm.
+        // If the read queue is full, the query stays in the ingress ring and gets a new read id at the next attempt.
+        // The unused id does no harm.
         return reads.offer(raft.requestRead(), connectionId, correlationId, buffer, offset, length);
     }
 
@@ -350,7 +350,8 @@ final class ClientRequests implements IngressHandler {
         if (isRefused) {
             missedBytes = Math.max(missedBytes, frameBytes);
         }
-        // A short command may still fit where a longer one did not.
+        // This entry may fit although a longer one was rejected. The disk counts as full until the longer one fits,
+        // too.
         final boolean full = isRefused || (diskFull && !log.canTake(missedBytes));
         if (full != diskFull) {
             diskFull = full;

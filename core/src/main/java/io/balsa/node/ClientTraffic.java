@@ -92,7 +92,7 @@ final class ClientTraffic {
         return queueTimes;
     }
 
-    /** Sends the waiting answers. All commands up to the given index are then answered. */
+    /** Sends the waiting answers. Then records that all commands up to {@code appliedIndex} are answered. */
     int answer(final long nowNs, final long appliedIndex) {
         final int answered = changes.doWork() + port.doWork(nowNs);
         stageTimes.reach(CommandStage.ANSWERED, appliedIndex);

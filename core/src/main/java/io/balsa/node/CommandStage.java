@@ -11,7 +11,7 @@ public enum CommandStage {
     RECEIVED(StageSampleEncoder.receivedNsEncodingOffset()),
     /** Steps 3 to 5: the requests of this cycle were taken from the ring, and their bytes are in the append buffer. */
     APPENDED(StageSampleEncoder.appendedNsEncodingOffset()),
-    /** Step 6b: the transport has accepted the entry for the first other member. A cluster with one node never reaches this stage. */
+    /** Step 6b: the transport has accepted the entry for at least one other member. A cluster with one node never reaches this stage. */
     SENT(StageSampleEncoder.sentNsEncodingOffset()),
     /** Step 6a: the sync of the leader has finished, and the duty cycle has noticed it. */
     DURABLE(StageSampleEncoder.durableNsEncodingOffset()),
@@ -28,7 +28,7 @@ public enum CommandStage {
         this.offset = offset;
     }
 
-    /** Returns the offset of the time in a sample, in bytes. */
+    /** Returns the offset of this stage's timestamp within a recorded sample, in bytes. */
     int offset() {
         return offset;
     }

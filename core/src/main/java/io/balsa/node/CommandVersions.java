@@ -17,8 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Activates a new command version when all members can apply it; see {@link StateMachine#commandVersion}.
  *
  * <p>The leader activates the version with a log entry. It uses only the versions that the members have reported on their current
- * connections. An earlier report may be outdated, because an upgraded member may have returned to the old build. If a membership change is
- * in progress, the leader waits for its end, because a new member may run an older build.
+ * connections. An earlier report may be outdated, because a member may have been downgraded since then. If a membership change is in
+ * progress, the leader waits for its end, because a new member may run an older build.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -32,7 +32,7 @@ final class CommandVersions {
     private final Transport transport;
     private final PeerReports reports;
     private final ApplyAgent apply;
-    /** Index of the last version entry that this node has appended. Another leader may have replaced that entry. */
+    /** Index of the last entry that this node has appended to activate a command version. Another leader may have replaced that entry. */
     private long raisedIndex;
 
     private long raisedTerm;
@@ -76,8 +76,8 @@ final class CommandVersions {
     }
 
     /**
-     * Returns whether the active version stays the same for now. The result can change when a member connects or is upgraded, or when a
-     * full disk has space again.
+     * Returns whether the active command version is known, and no newer one can be activated now. The result can change when a member
+     * connects or is upgraded, or when a full disk has space again.
      */
     boolean isSettled() {
         return isInForceKnown() && (newestOfAllMembers() <= apply.commandVersion() || !hasRoom());

@@ -75,8 +75,8 @@ final class ConsensusAgent implements Agent {
         work += disk.takeInSyncs();
         work += takeInTime(nowNs);
 
-        // Outputs. The drain comes before the sync. A commit waits for the followers, so they should get the entries as
-        // early as possible.
+        // Outputs. Drain the core, which sends the new entries, before starting the local sync. A commit waits for the
+        // followers, so they should get the entries as early as possible.
         work += core.drain(nowNs);
         disk.startSync();
         work += state.doWork();
@@ -99,7 +99,10 @@ final class ConsensusAgent implements Agent {
         return 1;
     }
 
-    /** Also runs after a failure, before the node is closed. So open requests fail and do not wait forever. */
+    /**
+     * Ends the duty cycle. This method also runs directly after a fatal error, so open requests fail without waiting for the node to be
+     * closed.
+     */
     @Override
     public void onClose() {
         status.close();

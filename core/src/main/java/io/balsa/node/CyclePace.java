@@ -67,7 +67,7 @@ final class CyclePace {
         return arrivals.await(untilNextTickNs());
     }
 
-    /** Returns the time of this cycle. If the last cycle was long, reports it as a stall. */
+    /** Returns the start time of this cycle in nanoseconds. If the previous cycle took too long, reports a stall to the Flight Recorder. */
     long beginCycle() {
         final long nowNs = clock.nanoTime();
         if (!wasIdle && nowNs - cycleStartNs >= FlightEvents.STALL_NS && cycleStartNs != 0) {

@@ -77,7 +77,7 @@ final class DiskWork {
         slowSyncNs = newestSlowSyncNs;
     }
 
-    /** Starts the requested sync. Runs it on this thread if waking another thread would take longer. */
+    /** Starts the requested sync. Runs it on this thread if waking a sync thread would take longer than the sync itself. */
     void startSync() {
         if (sync.isShort()) {
             sync.doWork();
@@ -101,8 +101,8 @@ final class DiskWork {
     }
 
     /**
-     * Does the disk work on this thread, if the node has no disk threads. A slow sync blocks this cycle, so its duration is checked
-     * afterwards.
+     * Does the disk work on this thread, if the node has no disk threads. A slow sync blocks this cycle, so the node can check only
+     * afterwards whether the sync took too long.
      */
     int doWorkInline() {
         if (!worksInline) {
@@ -123,8 +123,8 @@ final class DiskWork {
     }
 
     /**
-     * Stops the disk work if it runs on this thread. This releases its open files, and the views of the state that snapshots use. The state
-     * machine is closed after that.
+     * Stops the disk work if it runs on this thread. This closes the files of the disk work, and releases the views of the state from which
+     * snapshots are written. The state machine is closed after that.
      */
     void close() {
         if (worksInline) {

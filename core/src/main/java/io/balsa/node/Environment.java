@@ -29,8 +29,8 @@ public interface Environment extends AutoCloseable {
     NanoClock clock();
 
     /**
-     * Returns the time of day of this machine, in milliseconds since 1970, UTC. The clock of the cluster follows it, see
-     * {@link io.balsa.statemachine.Timers}.
+     * Returns the time of day of this machine, in milliseconds since 1970, UTC. The leader sets the clock of the cluster from this time,
+     * see {@link io.balsa.statemachine.Timers}.
      */
     default long timeMs() {
         return System.currentTimeMillis();

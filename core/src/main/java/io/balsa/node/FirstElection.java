@@ -13,16 +13,16 @@ import java.util.function.Supplier;
  * prevents this: it tells the node that data was lost, see {@link PeerIndexes}. The node knows the later members from its settings, or
  * because they introduce themselves.
  *
- * <p>The delay is limited, because the other nodes of a new cluster may start later. But if a later member has reported a log, this node
- * never starts the first election. This node has then lost its disk or has started late, so it waits for the leader of that log. It can
- * still vote for other nodes.
+ * <p>The delay has a time limit, because the cluster may indeed be new, and the other nodes may not be running yet. But if a later member
+ * has reported that its log has committed entries, this node never starts the first election. In that case, this node has lost its disk or
+ * has started late, so it waits for the leader of that log. It can still vote for other nodes.
  *
  * <p>Threading: the consensus duty cycle.
  */
 final class FirstElection {
     /**
-     * Maximum delay in milliseconds, unless an election timeout is longer. A member may need four seconds to come back. It must notice that
-     * its connection is dead, give up one connection attempt, and connect again.
+     * Maximum delay in milliseconds, unless an election timeout is longer. A running member may need four seconds to reconnect to this
+     * node. In that time, it notices that its connection is dead, lets one connection attempt time out, and connects again.
      */
     static final int MAX_WAIT_MS = 4_500;
 
@@ -99,8 +99,9 @@ final class FirstElection {
     }
 
     /**
-     * Returns whether this node has heard from a leader, even if a new term has begun since. The delay must then end. The node respects the
-     * lease of that leader for an election timeout, so with an endless timeout it would never vote again.
+     * Returns whether this node has heard from a leader, even if a new term has begun since. The delay must then end. After hearing from a
+     * leader, a node refuses votes for one election timeout. The delay works by extending that timeout, so with an endless delay the node
+     * would never vote again.
      */
     private static boolean hasHeardLeader(final Raft raft) {
         return raft.leaderId() != 0 || raft.status().isBound();

@@ -50,7 +50,8 @@ final class GracefulStop {
         if (++elapsedTicks > patienceTicks || isDispensable(raft)) {
             done.countDown();
         } else if (!isHandingOver) {
-            // The transfer is started only once. If two followers started an election, they would split the votes.
+            // Start the leadership transfer only once. A second transfer could make a second follower start an
+            // election, and the two would split the votes.
             isHandingOver = handOver(raft);
         }
     }

@@ -7,9 +7,9 @@ import io.balsa.consensus.membership.Membership;
  * Asks another node to become leader if this leader cannot serve its clients well. There are two such cases: the node rejects writes
  * because its disk is full, or it is loading a received snapshot.
  *
- * <p>The leader does not know which other node is better. So it asks the voters in turn. The voter that it asks becomes leader as soon as
- * it has all entries. The leadership may return to this node while its disk is still full. The node then stays leader for some minutes. So
- * if all disks are full, there are only a few elections. When other nodes have space again, one of them becomes leader.
+ * <p>The leader does not know which other nodes have the same problem. So it asks the voters in turn. The voter that it asks becomes leader
+ * as soon as it has all entries. The leadership may return to this node while its disk is still full. The node then stays leader for some
+ * minutes. So if all disks are full, there are only a few elections. When other nodes have space again, one of them becomes leader.
  *
  * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So a preferred
  * leader with a full disk passes the leadership on again soon. It waits longer each time the leadership returns.
@@ -18,15 +18,18 @@ import io.balsa.consensus.membership.Membership;
  */
 final class ImpairedLeader {
     /**
-     * Longest time for which a leader with a full disk keeps its role, as a multiple of {@code ticksBetween}. After that time, other nodes
-     * may have space again.
+     * Longest time for which a leader with a full disk waits before it tries another transfer, as a multiple of {@code ticksBetween}. After
+     * that time, other nodes may have space again.
      */
     static final int LONG_REST = 500;
 
     private final int nodeId;
     private final int ticksBetween;
     private final int firstKeepTicks;
-    /** Number of ticks without a new transfer, after this node next gives up its leadership because of a full disk. */
+    /**
+     * Length of the next pause, in ticks. A pause begins when this node loses leadership while its disk is full. If the node becomes leader
+     * again during the pause, it starts no transfer until the pause ends.
+     */
     private int keepTicks;
 
     private int askedId;
@@ -75,7 +78,7 @@ final class ImpairedLeader {
         }
     }
 
-    /** Returns the id of the next member that can be leader, 0 for none. */
+    /** Returns the id of the next member after {@code memberId} that can be leader, 0 for none. */
     private int successorOf(final int memberId, final Membership membership) {
         final int count = membership.memberCount();
         final int slot = Math.max(membership.slotOf(memberId), 0);

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Suggests the known key that is most similar to an unknown key.
+ * For an unknown key in the settings, suggests the most similar known key.
  *
  * <p>Threading: stateless.
  */

@@ -83,8 +83,9 @@ final class LeaderClock {
 
     /** Called at the start of a duty cycle. Sets the clock if a timer has expired. Returns the number of appended entries. */
     int startCycle() {
-        // If the time entry is still the last entry, its command is waiting for space. That command gets no new time
-        // entry. Otherwise, at each attempt, a new time entry could take the space that the command needs.
+        // If a time entry was written for a command and is still the last entry of the log, that command is waiting for
+        // space. That command gets no new time entry. Otherwise, at each attempt, a new time entry could take the space
+        // that the command needs.
         isKept = isFollowed && writtenTerm == raft.term() && writtenIndex == raft.lastIndex();
         isSet = false;
         isFollowed = false;
@@ -93,7 +94,8 @@ final class LeaderClock {
             return 0;
         }
         final long expiryMs = apply.nextTimerMs();
-        // The log may already have a time entry that is late enough. The timer then expires when that entry is applied.
+        // The log may already have a time entry at or after the timer's expiry time. The timer then expires when that
+        // entry is applied.
         final boolean isPending = writtenTerm == raft.term() && writtenMs >= expiryMs;
         if (expiryMs != Timers.NOT_SCHEDULED && !isPending) {
             final long nowMs = nowMs();
@@ -109,7 +111,7 @@ final class LeaderClock {
     }
 
     /**
-     * Sets the clock for a command, unless this has happened in the same cycle. The log must have room for the command plus
+     * Sets the clock for a command, unless it was already set in this duty cycle. The log must have room for the command plus
      * {@link #entryBytes}.
      *
      * @return false if the command must wait, because this node does not know yet whether the clock is used. Either the node is loading a
@@ -125,7 +127,8 @@ final class LeaderClock {
         if (apply.commandVersion() < timedSince) {
             return versions.isInForceKnown();
         }
-        // Only the command that has waited uses the old time entry. Later commands may be much newer.
+        // Only the command that has waited for space uses the time entry of an earlier cycle. The commands after it may
+        // have arrived much later, so they get a new time entry.
         if (isKept && writtenIndex == raft.lastIndex()) {
             isFollowed = true;
             return true;
@@ -138,7 +141,10 @@ final class LeaderClock {
         return true;
     }
 
-    /** Handles the rejection of a request. If it has waited, its time must not go to the next command. */
+    /**
+     * Handles the rejection of a request. If the rejected command was waiting for space, the next command must not reuse the time entry
+     * that was written for it.
+     */
     void onRefused() {
         isKept = false;
     }

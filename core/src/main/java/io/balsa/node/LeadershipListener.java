@@ -16,9 +16,9 @@ package io.balsa.node;
  * <p>Limits:
  * <ul>
  *   <li>The process may be paused, by a garbage collection or because the machine sleeps. Another node then becomes leader. When this
- *       process wakes up, its threads continue the leader's work for a short time. The same overlap is possible if the state machine, a
- *       listener or the disk blocks the node for longer than about an election timeout. It is also possible if the speeds of two clocks
- *       differ by more than 1 %.
+ *       process wakes up, its threads continue the leader's work for a short time. Two nodes can also do the leader's work at the same time
+ *       if the state machine, a listener or the disk blocks the node for longer than about an election timeout. The same can happen if the
+ *       clock speeds of two machines differ by more than 1 %.
  *   <li>Messages to other systems that were sent before {@link #onFollowing} may arrive later.
  *   <li>The guarantees need the same {@link NodeSetting#TICK_MS} and {@link NodeSetting#ELECTION_TICKS} on all members. Otherwise another leader
  *       may be elected too early.

@@ -17,19 +17,19 @@ import java.util.concurrent.TimeUnit;
  * <p>This class uses the core's leader lease (dissertation, 6.4.1): after a majority has heard from this leader, that majority elects no
  * other leader for some time. Each duty cycle checks that the lease is valid at least until the next cycle.
  *
- * <p>A voter of the first release may help to elect another leader during a lease. So while such a voter is connected, no leader has a
- * lease. Queries then cannot use a lease, and no listener is told that its node is leader.
+ * <p>A voter that runs the first release of Balsa may help to elect another leader during a lease. So while such a voter is connected, no
+ * leader has a lease. Queries then cannot use a lease, and no listener is told that its node is leader.
  *
  * <p>Threading: any thread may add listeners. The consensus duty cycle calls all other methods.
  */
 final class LeadershipNotice {
     private static final System.Logger LOGGER = System.getLogger(RaftNode.class.getName());
     /**
-     * Number of ticks by which the timeout of a voter can end too early. The voter's first tick may come directly after the leader's
-     * message. That tick may also be late, so that the second tick follows sooner.
+     * Number of ticks by which the election timeout of a voter can end too early. One tick is lost if the voter's first tick comes directly
+     * after the leader's message. Another is lost if that first tick was overdue, so that the second follows at once.
      */
     private static final int INEXACT_TICKS = 2;
-    /** Maximum difference between the speeds of two clocks, as a fraction. */
+    /** Maximum difference between the clock speeds of two machines, as a fraction. */
     private static final double GREATEST_DRIFT = 0.01;
 
     private static final long NOT_LEADING = 0;
@@ -94,8 +94,8 @@ final class LeadershipNotice {
                 && raft.status().holdsLease(nowNs + tickNs);
         tell(isLeading ? raft.term() : NOT_LEADING);
         if (raft.status().hasForfeitedLease()) {
-            // This leader cannot get a lease again in its term. After a new election, the leader can, even if it is
-            // this node again.
+            // After a failed leadership transfer, this leader cannot get a lease for the rest of its term. So step
+            // down: the leader of the next term can get a lease, even if it is this node again.
             raft.stepDown();
         }
     }
@@ -122,7 +122,7 @@ final class LeadershipNotice {
         }
     }
 
-    /** A listener and its last notification. */
+    /** A listener, and the leadership term that it was last notified of. */
     private static final class Told {
         private final LeadershipListener listener;
         private long term = NOT_LEADING;

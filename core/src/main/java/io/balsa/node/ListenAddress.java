@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>On many systems, the machine's own name resolves to a loopback address, for example 127.0.1.1 on Debian. A node that listened there
  * could connect to others, but the others could not connect to it. So in this case, the node listens on all addresses, unless all members
- * are on this machine. A single address could be the wrong one, because other members and local clients may use different networks.
+ * are on this machine. Choosing just one of the machine's addresses could be wrong, because other members and local clients may use
+ * different networks.
  *
  * <p>Threading: stateless. Resolves host names, which may block.
  */
@@ -89,7 +90,7 @@ final class ListenAddress {
         return new InetSocketAddress(port);
     }
 
-    /** Logs a warning only once, not for each port of the node. */
+    /** Logs a warning only for the peer port, so that it is not repeated for each port of the node. */
     private static void warn(final NodeConfig config, final int port, final String text) {
         if (port == config.listening().peerPort()) {
             LOGGER.log(Level.WARNING, text);

@@ -20,7 +20,7 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
     private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F:]*:[0-9a-fA-F:.]+(%[\\w.-]+)?|::");
     private static final Pattern FOUR_NUMBERS = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+)");
 
-    /** Without brackets, the last parts of an IPv6 address could be mistaken for ports. */
+    /** Matches a host with optional ports. An IPv6 address needs brackets: without them, its last parts could be mistaken for ports. */
     private static final Pattern HOST_OR_ADDRESS = Pattern.compile("([^:]+|\\[.+]|::)(?::(\\d{1,5}):(\\d{1,5}))?");
 
     private static final Pattern WILDCARD = Pattern.compile("\\[?[0.:]+]?");
@@ -42,7 +42,7 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
     private static boolean isHost(final String text) {
         final Matcher numbers = FOUR_NUMBERS.matcher(text);
         if (numbers.matches()) {
-            // Java would treat 10.0.0.300 as a name and ask a name server for it.
+            // Check the range of each number. Java would treat 10.0.0.300 as a host name and ask a name server for it.
             return IntStream.rangeClosed(1, 4)
                     .mapToObj(numbers::group)
                     .allMatch(part -> part.length() <= 3 && Integer.parseInt(part) <= 255);

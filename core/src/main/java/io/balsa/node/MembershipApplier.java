@@ -24,7 +24,7 @@ final class MembershipApplier implements MembershipHandler {
     private final Runnable onMembership;
     private final MembershipCodec codec = new MembershipCodec();
 
-    /** @param onMembership called after the core has received the next membership */
+    /** @param onMembership called after the core has received the membership that results from an entry */
     MembershipApplier(
             final int nodeId,
             final Raft raft,

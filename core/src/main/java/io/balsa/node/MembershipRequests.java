@@ -25,9 +25,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Handles requests for membership changes on the leader. Appends each change to the log and completes its future.
  *
- * <p>When the future is complete, former voters may be stopped, and any minority of the new voters may fail, including the leader. So at
- * that time, the remaining voters must already know that the change is committed. Otherwise they would wait for the votes of the former
- * voters forever.
+ * <p>When the future is complete, former voters may be stopped, and any minority of the new voters may fail, including the leader. So the
+ * remaining voters must know that the change is committed before the future completes. Otherwise they would wait for the votes of the
+ * former voters forever.
  *
  * <p>To tell them, the leader appends a no-op membership entry after the change. A log that contains this entry proves that the change
  * before it is committed ({@link Raft#onMembershipEntry}). When the entry is applied, a majority of the new voters has it. The leader keeps
@@ -109,7 +109,7 @@ final class MembershipRequests {
         }
     }
 
-    /** Starts a change. It may have to wait until a majority of the resulting voters has the log. */
+    /** Starts a change. It may have to wait until a majority of the resulting voters has caught up with the leader's log. */
     void begin(final MembershipChange wanted, final CompletableFuture<Membership> asked) {
         final CompletableFuture<Membership> done = wanted.liftsZoneRule() ? zoneRule.resumeBefore(asked) : asked;
         final int tooOldId = raft.isLeader() ? tooOldId(wanted) : 0;
@@ -181,7 +181,8 @@ final class MembershipRequests {
         return neededId(wanted, memberId -> {
             final int slot = raft.membership().slotOf(memberId);
             final Progress progress = slot < 0 ? null : raft.status().progressAt(slot);
-            // After a broken connection, the member may have lost entries that it had acknowledged before.
+            // Trust matchIndex only in the state REPLICATE. After a broken connection, the member may have lost entries
+            // that it had acknowledged before.
             return progress != null && progress.state() == ProgressState.REPLICATE && progress.matchIndex() >= index;
         });
     }
@@ -205,7 +206,8 @@ final class MembershipRequests {
     }
 
     private boolean proceed(final VoterAdmission admission) {
-        // Check the release again, because a new voter may have connected only after the request.
+        // Check again whether a new voter runs a release that is too old. That voter may have connected only after the
+        // request.
         final int tooOldId = admission.newVoter(isTooOld);
         if (tooOldId != 0) {
             admission.done().completeExceptionally(ChangeException.tooOld(CHANGE, nodeId, tooOldId));
@@ -277,8 +279,8 @@ final class MembershipRequests {
     }
 
     /**
-     * Appends an entry. An empty entry ends a joint membership, and has no effect otherwise. All nodes have space for an empty entry, even
-     * with a full disk.
+     * Appends an entry. An entry with an empty payload ends a joint membership; outside a joint membership, it has no effect. All nodes
+     * have space for an empty entry, even with a full disk.
      *
      * @param storedIndex index up to which a majority of the resulting voters must have the log
      * @return index of the entry, or a {@link Refusal}
@@ -298,13 +300,13 @@ final class MembershipRequests {
         return index;
     }
 
-    /** Returns why this node does not pass a change to the core, or 0 if it does. */
+    /** Returns the reason to reject a change before it reaches the core, or 0 if there is none. */
     private int refusalOf(final MembershipChange change, final int frameBytes, final long storedIndex) {
         if (neededId(change, isConnected) != 0) {
             return Refusal.NOT_CONNECTED;
         }
-        // At the start of its term, the leader does not know which entries the others have. The checks can be skipped,
-        // because the core then rejects all changes.
+        // At the start of its term, the leader does not know which entries the others have. The next two checks can be
+        // skipped then, because the core rejects all changes until an entry of this term is committed.
         final boolean hasBegun = raft.status().termAt(raft.commitIndex()) == raft.term();
         if (hasBegun && neededId(change, storedIndex) != 0) {
             return Refusal.NOT_CAUGHT_UP;
@@ -315,7 +317,10 @@ final class MembershipRequests {
         return log.canTake(frameBytes) ? 0 : Refusal.BACK_PRESSURED;
     }
 
-    /** Appends the entry that confirms a change, if necessary. If it is rejected, the next cycle tries again. */
+    /**
+     * Appends the entry that tells the voters that a change is committed, if such an entry is due. If the core rejects the entry, the next
+     * cycle tries again.
+     */
     int confirm() {
         if (!confirmationOwed || (raft.isLeader() && append(confirmation, 0) < 0)) {
             return 0;
@@ -351,7 +356,10 @@ final class MembershipRequests {
         });
     }
 
-    /** Returns whether a change alters which sets of voters form a quorum. A joint membership needs both majorities. */
+    /**
+     * Returns whether a change alters which sets of voters form a quorum. Entering a joint membership does not count, because the majority
+     * of the old voters is still needed.
+     */
     private static boolean changesQuorum(final Membership before, final Membership now) {
         if (before.needsTwoZones() != now.needsTwoZones()) {
             return true;

@@ -48,7 +48,7 @@ final class Newcomers {
                     "no id for a new node: nodeId=" + nodeId + "; choose an unused id from 1");
         }
         // The id of a learner without an address is accepted. An earlier attempt of this request may have added that
-        // learner, and its answer may have been lost.
+        // learner, and the answer to that attempt may have been lost.
         if (membership.isVoter(nodeId) || members().stream().anyMatch(member -> member.nodeId() == nodeId)) {
             throw new IllegalArgumentException("this id belongs to a member: nodeId=" + nodeId + ", " + membership
                     + "; choose another id, or remove that member first");

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * report anything. So another thread runs this agent, which reports the archiver's state. Any thread may read the metrics.
  */
 final class NodeArchive implements Agent, AutoCloseable {
-    /** If the archive is behind by this time, the node logs a warning. */
+    /** If the archive lags behind the log by at least this time, the node logs a warning. */
     static final long BEHIND_NS = 30_000_000_000L;
-    /** An archive counts as up to date if it is behind by less than this time. */
+    /** An archive counts as up to date if it lags behind the log by less than this time. */
     private static final long CURRENT_NS = 1_000_000_000L;
     /** When the node closes, it waits at most this long for the archiver to copy the last entries. */
     private static final long CLOSE_MS = 3_000;
@@ -98,7 +98,8 @@ final class NodeArchive implements Agent, AutoCloseable {
         final String failure = running.archiver().failure();
         final long lagNs = lagNs();
         if (failure != null) {
-            // The values after the colon, such as the free space, may differ with each attempt.
+            // Compare only the text before the colon, so that the same failure is logged once. The values after the
+            // colon, such as the free space, may differ with each attempt.
             final String kind = failure.substring(0, failure.indexOf(':') + 1);
             if (changesTo(State.FAILED) || !kind.equals(reportedKind)) {
                 reportedKind = kind;
@@ -138,7 +139,7 @@ final class NodeArchive implements Agent, AutoCloseable {
 
     /**
      * Waits while the archiver copies the last entries. If that takes too long, the archiver's thread ends later by itself. This is safe,
-     * because it shares no memory or file with the log.
+     * because that thread shares no memory or file with the log.
      */
     @Override
     public void close() {
@@ -190,8 +191,8 @@ final class NodeArchive implements Agent, AutoCloseable {
 
         @Override
         public long currentMs() {
-            // Read the time first. If the thread pauses between the two calls, the result is then too early, which is
-            // safe.
+            // Read the time first. If the thread pauses before it reads the age, the result is too early. That is safe:
+            // the state only seems older than it is.
             final long nowMs = timeMs();
             final long ageNs = status.provenStateAgeNs();
             return ageNs == StateAge.NONE ? 0 : nowMs - TimeUnit.NANOSECONDS.toMillis(ageNs);

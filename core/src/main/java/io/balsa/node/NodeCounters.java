@@ -55,7 +55,7 @@ public final class NodeCounters {
         }
     }
 
-    /** Adds 1 to a counter. With a single writer, no atomic addition is necessary. It is enough that readers see the new value. */
+    /** Adds 1 to a counter. With a single writer, no atomic addition is necessary. The release store lets readers see the new value. */
     private static void increment(final AtomicLong counter) {
         counter.setRelease(counter.getPlain() + 1);
     }

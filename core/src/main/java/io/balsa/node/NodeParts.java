@@ -364,7 +364,8 @@ final class NodeParts implements AutoCloseable {
         final RoleChange roleChange = new RoleChange(reads, stageTimes, apply, egress, adminRequests, counters);
         final OutputRouter router = new OutputRouter(
                 transport,
-                // Longer messages could block a follower whose log cannot grow.
+                // Limit the length of append messages. A follower whose log cannot grow may never have room for a
+                // longer message.
                 Math.min(config.getInt(NodeSetting.APPEND_MAX_BYTES), PartSettings.leastRoomBytes(config)),
                 storage,
                 apply,

@@ -107,7 +107,10 @@ final class NodeRecovery implements AutoCloseable {
         }
     }
 
-    /** Returns the owner of the data directory, and the random number that distinguishes it from other directories of this node. */
+    /**
+     * Returns the cluster id and node id of the data directory, and the random number that distinguishes it from other directories of this
+     * node.
+     */
     StorageIdentity identity() {
         return directory.identity();
     }
@@ -154,9 +157,9 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Returns the highest index that this node knows to be committed, 0 for none. The data directory stores the index of the last committed
-     * membership entry, but this index is not always usable. The log may have been damaged, replaced by an older copy, or copied at a
-     * different time than the index. The log may then have an uncommitted entry at this index.
+     * Returns the highest index that this node knows to be committed, 0 for none. The result is the stored index of the last committed
+     * membership entry, unless that index cannot be trusted. The log may have been damaged, replaced by an older copy, or copied at a
+     * different time than the file with the index. The log may then have an uncommitted entry at this index.
      */
     private long committedIndex(final TermTable terms) {
         if (mustCatchUpTo != 0) {
@@ -164,7 +167,8 @@ final class NodeRecovery implements AutoCloseable {
         }
         final long term = directory.membershipTerm();
         if (term == 0) {
-            // The first release did not store a term, and its stored index could be ahead of the durable log.
+            // The first release of Balsa stored the index without a term, and that index could be ahead of the durable
+            // log.
             return Math.min(membershipIndex, log.lastIndex());
         }
         return terms.matches(membershipIndex, term) ? membershipIndex : 0;
@@ -201,8 +205,8 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Removes the mark that {@code noteLoss} has stored, as soon as the node again has all entries that it may have acknowledged. The node
-     * then votes again.
+     * Removes the record of lost entries that {@code noteLoss} has stored, as soon as the node again has all entries that it may have
+     * acknowledged. The node then votes again.
      */
     void noteVoting(final boolean mayVote) {
         if (mustCatchUpTo > 0 && mayVote) {
@@ -213,8 +217,8 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Stores durably that a membership entry is committed, before the change takes effect. Removed members may be stopped after that.
-     * Without this information, a restarted node with the old membership would wait for their votes forever.
+     * Stores durably that a membership entry is committed, before the change takes effect. Once it has taken effect, removed members may be
+     * stopped. Without the stored index, this node could restart with the old membership and wait for their votes forever.
      */
     void noteMembership(final long index, final long term) {
         if (index > membershipIndex) {

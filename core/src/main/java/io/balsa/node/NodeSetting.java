@@ -84,7 +84,7 @@ public enum NodeSetting {
     INFLIGHT_MAX("inflight.max", 256, 1, 1 << 16, "unacknowledged append messages per follower"),
     /** Maximum number of proposed entries that are not committed yet. */
     UNCOMMITTED_MAX("uncommitted.max", 1 << 18, 1, 1 << 30, "entries not yet committed"),
-    /** 1: followers learn about a commit immediately. 0: with the next append or heartbeat. */
+    /** 1: followers learn about a commit immediately. 0: they learn about it with the next append or heartbeat. */
     EAGER_COMMIT("commit.eager", 0, 0, 1, "1 to send a new commit index immediately"),
     /** 1: a leader applies committed entries before they are durable on its own disk (dissertation, 10.2.1). */
     APPLY_BEFORE_PERSIST("apply.before.persist", 1, 0, 1, "1 to let a leader apply before its own sync"),
@@ -128,14 +128,14 @@ public enum NodeSetting {
      */
     ARCHIVE_BYTES("archive.bytes", 16L << 30, 1 << 20, 1L << 50, "bytes to keep in archive.dir"),
     /**
-     * A leader steps down if one sync takes longer than this, in milliseconds. 0: no limit. The same time limit applies if its followers
-     * store no entries, because commits also wait for their syncs.
+     * A leader steps down if one sync takes longer than this, in milliseconds. 0: no limit. The same limit applies to the time in which the
+     * followers store none of the leader's entries, because commits also wait for their syncs.
      */
     SYNC_STALL_MS("sync.stall.ms", 5_000, 0, 3_600_000, "milliseconds in one sync after which a leader steps down"),
     /**
      * The nodes compare their states at log indexes that are multiples of this number. With a {@link StateMachine#quickHash}, they compare
      * at every multiple. With a slow {@link StateMachine#stateHash}, they compare less often. The setting should be the same on all nodes.
-     * 0: never.
+     * 0: the nodes never compare their states.
      */
     STATE_COMPARE_ENTRIES(
             "state.compare.entries",
@@ -167,8 +167,8 @@ public enum NodeSetting {
             "newest version of the peer protocol to use, 0 for the newest one"),
     /**
      * Newest command version that this node accepts. The cluster activates a version only if this setting allows it on every node, see
-     * {@link StateMachine#commandVersion}. So all nodes can still return to an older build. The setting does not affect a version that is
-     * already active.
+     * {@link StateMachine#commandVersion}. So with a low value, the nodes can still be downgraded to an older build. The setting does not
+     * affect a version that is already active.
      */
     MAX_COMMAND_VERSION(
             "max.command.version",

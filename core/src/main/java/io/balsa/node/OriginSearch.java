@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Finds the origin of the log: the random number in its first entry that identifies the log. This node may never have seen that entry,
- * because a snapshot replaced it, or an older release deleted it. This class also writes the origin later, if the leader had no disk space
- * for it at the start of its term.
+ * because a snapshot replaced it, or an older release deleted it. If the leader had no disk space for the origin at the start of its term,
+ * this class writes the origin later.
  *
  * <p>A follower gets the origin from its leader, and a leader gets it from any member. If all members report that they know no origin, the
  * cluster was created by a release without origins. The leader then writes a new origin.

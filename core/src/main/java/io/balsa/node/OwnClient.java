@@ -37,7 +37,7 @@ final class OwnClient implements AutoCloseable {
         return opened;
     }
 
-    /** Closes the client. Open requests and all later ones fail. */
+    /** Closes the client. Unanswered requests and all later requests fail. */
     @Override
     public void close() {
         final BalsaClient opened;

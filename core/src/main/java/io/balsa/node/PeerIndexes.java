@@ -11,7 +11,7 @@ import org.agrona.concurrent.Agent;
  * Stores the highest committed index that each other member has reported, also across restarts.
  *
  * <p>If the disk of a node was replaced by an older state or emptied, the node cannot detect this by itself. The node could then vote for a
- * leader that lacks entries which the node had acknowledged. So the other members tell the node which index it once had, see
+ * leader that lacks entries which the node had acknowledged. So the other members tell the node up to which index its log once reached, see
  * {@link PeerReports}.
  *
  * <p>Threading: the consensus duty cycle. {@link #doWork} writes the file and runs on the thread for disk work.
@@ -90,7 +90,7 @@ final class PeerIndexes implements Agent {
         return "peer-indexes";
     }
 
-    /** Writes new values to the file. Always returns 0, because the write creates no further work. */
+    /** Writes new values to the file. Always returns 0 as the amount of work, because the write creates no further work. */
     @Override
     public int doWork() {
         for (final HeldIndex peer : known) {
@@ -104,8 +104,8 @@ final class PeerIndexes implements Agent {
     }
 
     /**
-     * Writes a value. The write may fail, for example because of a full disk. The value then stays only in memory, and the next attempt
-     * comes with the next higher value.
+     * Writes a value. The write may fail, for example because of a full disk. The value then stays only in memory, and the write is tried
+     * again only when the peer reports a higher index.
      */
     private void write(final HeldIndex peer, final long index) {
         try {

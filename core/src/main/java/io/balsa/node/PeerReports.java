@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>the zone of the sender, see {@link Zones}
- *   <li>the index up to which the sender's log is durable and committed. The receiver stores it in its {@link PeerIndexes}, and elects no
- *       leader with a shorter log: {@link Raft#onCommittedElsewhere}
+ *   <li>the index up to which the sender's log is durable and committed. The receiver stores it in its {@link PeerIndexes}, and votes for
+ *       no candidate whose log ends before that index: {@link Raft#onCommittedElsewhere}
  *   <li>how much of the log the receiver once had. The receiver can then detect lost entries before any node asks for its vote:
  *       {@link Raft#onRecalled}
  *   <li>the newest command version that the sender can apply, see {@link CommandVersions}; a witness sends a special value instead
  * </ul>
  *
- * <p>If that index has grown, a node repeats its report, at most once per minimum election timeout. The receiver does not store the zone and
- * the command version on disk. The sender may restart with other settings or another build.
+ * <p>A node repeats its report when its durable and committed index has grown, at most once per minimum election timeout. The receiver does
+ * not store the zone and the command version on disk, because the sender may restart with other settings or another build.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -36,7 +36,7 @@ final class PeerReports implements IndexReportHandler {
         private final int nodeId;
         private final PeerIndexes.HeldIndex held;
         private long heardIndex;
-        /** Number of the origin of the log to which {@code heardIndex} belongs. */
+        /** The origin (the random number that identifies a log) of the peer's log when the peer reported {@code heardIndex}. */
         private long heardOrigin;
 
         private int commandVersion = UNHEARD;
@@ -102,15 +102,17 @@ final class PeerReports implements IndexReportHandler {
             if (peer == null) {
                 continue;
             }
-            // This node may have received the same log since the report. Use the origin at the time of the report,
-            // because the unknown origin of a disconnected peer counts as the same.
+            // Since the peer's report, this node may have received the log that the report refers to. Compare with the
+            // peer's origin at the time of the report. Its current origin is unknown while it is disconnected, and an
+            // unknown origin matches every origin.
             if (peer.heardOrigin == origins.numberOf(nodeId)) {
                 remember(peer);
             }
             if (peer.toldIndex == UNTOLD || (isDue && peer.toldIndex < ownIndex)) {
                 tell(peer);
             } else if (isDue) {
-                // Commits may be blocked until the peer knows the zone, so a lost message must be repeated.
+                // Repeat this node's zone, in case the message was lost. Commits may be blocked until the peer knows
+                // the zone.
                 tellZone(peer);
             }
         }
@@ -169,7 +171,8 @@ final class PeerReports implements IndexReportHandler {
                 remember(peer);
             }
         }
-        // A node that never syncs is allowed to lose committed entries. It must still be able to elect a leader then.
+        // A node that does not wait for syncs ignores the peer's committed index. Such nodes are allowed to lose
+        // committed entries, and must still be able to elect a leader afterwards.
         if (promises && origins.sharesCommittedOrigin(from)) {
             raft.onCommittedElsewhere(heldIndex);
         }
@@ -177,8 +180,8 @@ final class PeerReports implements IndexReportHandler {
     }
 
     /**
-     * Stores the reported index, which must belong to this node's log. If this node has no log yet, a peer may report an index of a log
-     * that this node will never get. That peer may later be emptied and join this log. It would then not vote until it reaches that index.
+     * Stores the index that the peer has reported. Call this only if the peer has the same log as this node. Otherwise, the peer could
+     * later be emptied, join this node's log, and be told an index of its former log. It would then not vote until it reaches that index.
      */
     private static void remember(final Peer peer) {
         if (peer.heardIndex > peer.held.get()) {

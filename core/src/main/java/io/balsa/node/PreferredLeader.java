@@ -12,20 +12,23 @@ import java.util.stream.IntStream;
  *
  * <p>Elections do not depend on priorities, so priorities cannot leave a cluster without a leader. This class does not use
  * {@link io.balsa.consensus.RaftConfig#priority}. With that option, a voter that cannot reach a majority could block the only candidate
- * that can.
+ * that can reach one.
  *
- * <p>A node is ready when it has been connected for some time, and is up to date. It may be slightly behind, because under load every
- * follower is. Followers also measure how long the preferred nodes have been connected. So after a failure, the newly elected leader can
- * transfer leadership almost at once.
+ * <p>A node is ready when it has been connected for some time, and is up to date. It may be slightly behind the leader, because under load
+ * all followers are slightly behind. Followers also measure how long the preferred nodes have been connected. So after a failure, the newly
+ * elected leader can transfer leadership almost at once.
  *
  * <p>A preferred node may soon lose the leadership again, for example because of its disk. The leader then waits longer before the next
- * transfer to that node. So a faulty node cannot disturb the cluster for long. Nodes whose lists of preferred leaders contradict each other
- * cannot either.
+ * transfer to that node. So a faulty node cannot disturb the cluster for long. The longer wait also limits the harm if the nodes have
+ * contradicting lists of preferred leaders.
  *
  * <p>Threading: the consensus duty cycle.
  */
 final class PreferredLeader {
-    /** Time before the first transfer, in election timeouts. A node that has just started may soon be stopped again. */
+    /**
+     * Time for which a preferred node must be a healthy follower before the first transfer to it, in election timeouts. The leader waits
+     * because a node that has just started may soon be stopped again.
+     */
     private static final int FIRST_WAIT = 10;
     /** Maximum time between two transfers to a node, in election timeouts. */
     private static final int LONGEST_WAIT = 1_000;
@@ -92,8 +95,8 @@ final class PreferredLeader {
         }
 
         /**
-         * Resets the waiting time after the node has led for long enough. A short time proves nothing, because a leader with a blocked or
-         * full disk may seem healthy at first.
+         * Resets the wait before a transfer to its initial value, once the preferred node has been leader for long enough. A short time as
+         * leader proves nothing, because a leader with a blocked or full disk may seem healthy at first.
          */
         void judgeLastTransfer(final boolean isLedWell) {
             ledTicks = isLedWell ? ledTicks + 1 : 0;

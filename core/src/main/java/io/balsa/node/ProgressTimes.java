@@ -8,14 +8,17 @@ import org.agrona.concurrent.NanoClock;
  * on. It costs two clock reads and a few memory writes in each duty cycle that commits something.
  *
  * <p>The time until the commit is measured on the leader, for each entry. All entries of a duty cycle are one batch, with one start time.
- * If there are more batches in progress than slots, several batches share the last slot.
+ * Each uncommitted batch uses one slot of a fixed array. If all slots are in use, further batches share the last slot.
  *
  * <p>The time from the commit until the entry is applied is measured on each node, for one entry at a time.
  *
  * <p>Threading: the consensus duty cycle writes, and any thread may read the histograms.
  */
 final class ProgressTimes {
-    /** Number of slots, a power of two. There is one batch per duty cycle, and a commit takes far fewer cycles. */
+    /**
+     * Number of slots, a power of two. Each duty cycle adds at most one batch, and a commit normally takes far fewer cycles than there are
+     * slots.
+     */
     private static final int SLOTS = 1024;
 
     private final NanoClock clock;

@@ -23,8 +23,8 @@ final class RaftDriver {
     }
 
     /**
-     * Handles a tick. A leader also catches up on the ticks that it missed, but at most one heartbeat interval. Otherwise, its heartbeats
-     * would be late when cycles are long, or after a pause.
+     * Handles a tick. A leader also catches up on the ticks that it missed, up to the length of one heartbeat interval. Without this, its
+     * heartbeats would be late when cycles are long, or after a pause.
      */
     void tick(final long nowNs, final long missedTicks) {
         raft.onClock(nowNs);
@@ -41,8 +41,9 @@ final class RaftDriver {
      * <ul>
      *   <li>If this node may lose leadership, the listeners are notified. This comes first because an outgoing message may help to elect
      *       another node.
-     *   <li>If this node may vote again, the mark of lost entries is removed from its disk. This comes first because an outgoing message
-     *       may tell the leader that this node has all entries. The cluster may then need this node's vote, even after a crash.
+     *   <li>If this node may vote again, the record that it has lost acknowledged entries is removed from its disk. This comes first
+     *       because an outgoing message may tell the leader that this node has all entries. The cluster may then need this node's vote,
+     *       even after a crash.
      * </ul>
      */
     int drain(final long nowNs) {

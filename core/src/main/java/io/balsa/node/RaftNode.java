@@ -45,7 +45,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     private static final int SNAPSHOT_TIMEOUT_MS = 5_000;
     /** Time until the next attempt to start a thread. */
     private static final long RETRY_NS = 100_000_000L;
-    /** For threads that must never be interrupted, because an interrupt would close the file that they write or sync. */
+    /** Close timeout for threads that must never be interrupted: an interrupt would close the file that they write or sync. */
     private static final int NO_TIMEOUT = 0;
 
     private final NodeConfig config;
@@ -272,19 +272,19 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * and the same {@link NodeConfig#firstMembers} as the others. {@link io.balsa.client.ClusterChange#join} provides its id and settings.
      *
      * <p>When the future is complete, a majority of the new voters knows that the change is committed. Nodes that are no longer voters may
-     * then be closed, including this one. The others will have a leader as long as a majority of them runs. The new voters that this
-     * majority needs already have the whole log.
+     * then be closed, including this one. The remaining voters will have a leader as long as a majority of them runs. New voters already
+     * have the whole log if they are needed for that majority.
      *
-     * <p>A new voter is a learner until it has the whole log. The change is rejected if the node is not connected for an election timeout,
-     * or stores nothing for several election timeouts. The node may then stay a learner.
+     * <p>A new voter is a learner until it has the whole log. The change is rejected if the new voter is disconnected for an election
+     * timeout, or stores nothing for several election timeouts. That node may then stay a learner.
      *
      * <p>The removal of a voter is rejected if the remaining connected voters would not be a majority. A node that lost its disk does
      * not count until it has the log again. The request waits some seconds for such a node.
      *
      * @return completes on the thread of the duty cycle, with the new membership, after the change has taken effect. If the leader ends a
      *     joint membership by itself, the future completes after that. On failure, completes with a {@link ChangeException}
-     * @throws IllegalArgumentException if this node has no address for a new node. A voter that no
-     *     member can reach could block all commits, even its own removal
+     * @throws IllegalArgumentException if this node has no address for a new node. A voter that no member can reach could block all
+     *     commits, even its own removal
      */
     public CompletableFuture<Membership> changeMembership(final MembershipChange change) {
         final CompletableFuture<Membership> done = parts.adminRequests().changeMembership(change);
@@ -327,7 +327,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     public void close() {
         closing = true;
         if (invokedAgents != null) {
-            // The files belong to the thread that runs the agents, which is this one.
+            // In INVOKER mode, the caller's thread runs the agents, so it also closes their files.
             closeOnThisThread();
             return;
         }
@@ -339,8 +339,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
                     .start();
             return;
         }
-        // Close the client on the caller's thread, because the caller may be a callback on the client's own thread. The
-        // client then does not wait for that thread to end.
+        // Close the client here and not on the closer thread. The caller may be a callback on the client's own thread,
+        // and the closer would then wait forever for that thread to end.
         ownClient.close();
         final AtomicReference<@Nullable Throwable> error = new AtomicReference<>();
         final Thread closer = newCloser(this::closeAndTell);
@@ -425,8 +425,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Starts the thread that calls the policy. A separate thread avoids a deadlock. The policy may end the process, and a shutdown hook
-     * then closes the node and waits for the node's threads.
+     * Starts the thread that calls the fatal error policy. On one of the node's threads, the call could deadlock: the policy may end the
+     * process, and a shutdown hook then closes the node and waits for the node's threads.
      */
     private void tellFailureOnAnotherThread() {
         boolean isStarted = false;
@@ -435,8 +435,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
                 threads.create(this::tellFailure, "balsa-failure-").start();
                 isStarted = true;
             } catch (final OutOfMemoryError e) {
-                // The system has no thread or no memory left, and the node may have failed for the same reason. Callers
-                // that wait for the end of the node can still end the process.
+                // The system has no thread or no memory left, and the node may have failed for the same reason. Release
+                // the callers of awaitStop(), so that they can end the process.
                 if (!closing) {
                     stopped.countDown();
                 }

@@ -10,8 +10,8 @@ import io.balsa.network.TermStamps;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Stores the data of the consensus core: term and vote, the entries that the core creates itself, and the mark of lost entries.
- * {@link DiskWork} starts the requested syncs, and reports their end to the core.
+ * Stores the data of the consensus core: term and vote, the entries that the core creates itself, and the record that this node has lost
+ * acknowledged entries. {@link DiskWork} starts the requested syncs, and reports their end to the core.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -48,8 +48,8 @@ final class RaftStorage {
      * with which {@code TermStamps} detects a term with two leaders.
      */
     void appendTermStart(final long index, final long term) {
-        // If the disks of the other nodes are full, they accept this entry only without an origin. OriginSearch then
-        // writes the origin later.
+        // If this log has no room, leave out the origin: the other disks may be full too, and would then accept only
+        // the entry without an origin. OriginSearch writes the origin later.
         final boolean hasRoom = origin.get().isKnown() || log.canTake(EntryFrame.alignedLength(TermStart.LENGTH));
         final int originLength = hasRoom ? origin.onTermStart(index, term, termStart) : 0;
         final int length = originLength > 0 ? originLength : stamps.write(index, termStart);

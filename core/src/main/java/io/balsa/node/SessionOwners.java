@@ -44,7 +44,7 @@ final class SessionOwners implements SessionGuard {
     }
 
     /**
-     * Connects the port and the state machine. The port needs the owner of each session. The state machine needs the user of each
+     * Connects the client port and the state machine. The port needs the owner of each session. The state machine needs the user of each
      * connection.
      */
     static void connect(
@@ -59,15 +59,18 @@ final class SessionOwners implements SessionGuard {
     }
 
     /**
-     * {@inheritDoc} If TLS is not required, the session of a client without a user gets no owner. That client may later reconnect with a
-     * certificate.
+     * {@inheritDoc} If TLS is not required, the session of a client without a user gets no owner. The client can then keep its session if
+     * it later reconnects with a certificate.
      */
     @Override
     public @Nullable String ownerFor(final String user) {
         return user.isEmpty() && tls != TlsMode.REQUIRED ? null : user;
     }
 
-    /** {@inheritDoc} Without this wait, the sessions of a new cluster's first clients would never get an owner. */
+    /**
+     * {@inheritDoc} The request waits until owners are enabled, because otherwise the sessions of a new cluster's first clients would never
+     * get an owner.
+     */
     @Override
     public boolean canOpenOwned() {
         return !users.areKnown() || (!apply.isAwaitingRestore() && (users.areActive() || versions.isSettled()));
@@ -82,7 +85,8 @@ final class SessionOwners implements SessionGuard {
             return users.mayUse(sessionId, user) ? Decision.YES : Decision.NO;
         }
         if (tls == TlsMode.OFF) {
-            // Without TLS, this node gives no session an owner, and cannot authenticate members either.
+            // A check would protect nothing: without TLS, this node gives no session an owner, and cannot authenticate
+            // members either.
             return Decision.YES;
         }
         return sessionId > log.lastIndex() && isGuess(sessionId) ? Decision.NO : Decision.LATER;
@@ -90,8 +94,9 @@ final class SessionOwners implements SessionGuard {
 
     /**
      * Returns whether to reject a session id that is above the last log index. A session id is the index of the entry that opened the
-     * session. The client may have guessed the id, and another user may soon get a session with it. But a newer leader may also have opened
-     * the session, and then the session must not end. So the id is rejected only if this node stays leader for some time.
+     * session. The client may have guessed the id, in order to use a session that another user will soon open. But a newer leader may also
+     * have opened the session for this client, and a rejection would end that valid session. So the id is rejected only if this node stays
+     * leader for some time.
      */
     private boolean isGuess(final long sessionId) {
         final long nowNs = clock.nanoTime();

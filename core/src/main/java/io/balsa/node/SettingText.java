@@ -35,7 +35,7 @@ final class SettingText {
                 && FOR_A_SHELL.matcher(path).find();
     }
 
-    /** Returns the same path in a form that passes the checks for common mistakes. */
+    /** Returns the same path with the prefix {@code ./} or {@code /.}, which turns off the checks for common mistakes. */
     private static String asItStands(final String path) {
         return (path.startsWith("/") ? "/." : "./") + path;
     }

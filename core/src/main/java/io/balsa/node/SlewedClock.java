@@ -22,8 +22,8 @@ final class SlewedClock {
     /**
      * Returns the current time.
      *
-     * @param newMachineMs clock of this machine
-     * @param reachedMs time that others have already seen
+     * @param newMachineMs current time of this machine, in milliseconds
+     * @param reachedMs time that the cluster has already reached, in milliseconds; the result is never earlier
      */
     long timeMs(final long newMachineMs, final long reachedMs) {
         final long atLeastMs = Math.max(timeMs, reachedMs);

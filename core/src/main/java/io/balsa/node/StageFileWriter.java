@@ -80,7 +80,9 @@ final class StageFileWriter implements Agent, AutoCloseable {
         return "stage-file";
     }
 
-    /** Writes the finished samples. Always returns 0, so that the thread pauses and the next write has more samples. */
+    /**
+     * Writes the finished samples. Always returns 0 as the amount of work, so that the thread pauses and the next write has more samples.
+     */
     @Override
     public int doWork() {
         final DiskFile target = file;
@@ -88,8 +90,8 @@ final class StageFileWriter implements Agent, AutoCloseable {
             return 0;
         }
         final long until = recorder.finished();
-        // Sample numbers follow the log index. So when this node becomes leader, they may jump far above the last
-        // written number.
+        // Write at most one full ring of samples. Sample numbers are derived from log indexes, so they may jump far
+        // above the last written number when this node becomes leader.
         final long from = Math.max(recorder.written(), until - recorder.capacity());
         if (from < until) {
             try {

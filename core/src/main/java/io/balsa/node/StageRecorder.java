@@ -13,9 +13,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Records the times at which commands reach each {@link CommandStage} on the leader. It records every n-th log index in an off-heap ring of
  * samples.
  *
- * <p>The duty cycle moves commands in batches. So it reports a stage for all commands up to an index. If the index has not changed, a
- * report costs one comparison. Otherwise it costs one clock read, and one memory write per sample. A disabled recorder costs one branch per
- * stage and cycle.
+ * <p>The duty cycle moves commands in batches. So one call records a stage for all commands up to an index. If the index is the same as in
+ * the previous call, the call costs one comparison. Otherwise it costs one clock read, and one memory write per sample. A disabled recorder
+ * costs one branch per stage and cycle.
  *
  * <p>The recorder also reports each stage to {@link ProgressTimes}, which is always enabled and needs no samples.
  *
@@ -86,11 +86,11 @@ final class StageRecorder {
     }
 
     /**
-     * Records requests that were taken from the ring and appended. They have reached {@link CommandStage#APPENDED}.
+     * Records requests that were taken from the ingress ring and appended to the log. They have reached {@link CommandStage#APPENDED}.
      *
      * @param firstIndex index of the first request
      * @param lastIndex index of the last request; below {@code firstIndex} if there are none
-     * @param receivedNs time at which they were in the ring
+     * @param receivedNs time at which the requests were in the ingress ring
      */
     void begin(final long firstIndex, final long lastIndex, final long receivedNs) {
         if (lastIndex < firstIndex) {
@@ -134,12 +134,14 @@ final class StageRecorder {
         }
         final long nowNs = clock.nanoTime();
         final long endNumber = numberAfter(untilIndex);
-        // Skip finished samples, because the other thread may be writing them to the file. A stage is reported this
-        // late only if a single voter sends entries to learners.
+        // Skip finished samples, because the other thread may be writing them to the file. A stage is reported for a
+        // finished sample only if the cluster has a single voter. That voter may answer the client before it sends the
+        // entry to its learners.
         long number = Math.max(numberAfter(reachedIndex[stage.ordinal()]), finished.getPlain());
         for (; number < endNumber; number++) {
             final int offset = offsetOf(number);
-            // If there was no space for this sample, the slot contains an older one.
+            // If the ring was full when the command was appended, the slot contains an older sample. Leave that
+            // unchanged.
             if (ring.getLong(offset + INDEX_OFFSET, ByteOrder.LITTLE_ENDIAN) == number * every) {
                 put(offset + stage.offset(), nowNs);
             }
@@ -174,7 +176,7 @@ final class StageRecorder {
         return finished.getAcquire();
     }
 
-    /** Returns the number of the first sample that must not be overwritten. */
+    /** Returns the number of the first sample that is not in the file yet, and so must not be overwritten. */
     long written() {
         return written.getPlain();
     }

@@ -7,10 +7,11 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>If the node has applied everything that its leader has committed, its state is up to date. Otherwise it records the commit index of
  * the leader and the current time. When it has applied the entries up to this index, the age of its state counts from the recorded time.
- * The node then records the next index. While it knows no leader, the state gets older.
+ * The node then records the leader's commit index and the time again. While it knows no leader, the state gets older.
  *
  * <p>A node needs some ticks to notice that its leader is gone, and a paused process has no ticks. So directly after a pause, the node may
- * believe that a very old state is up to date. {@link #provenNs} avoids this error: it ignores the first ticks after a pause.
+ * believe that a very old state is up to date. {@link #provenNs} avoids this error: it does not count the state as up to date during the
+ * first ticks after a pause.
  *
  * <p>Threading: the consensus duty cycle calls {@link #tick}, and any thread may read.
  */
@@ -45,8 +46,8 @@ final class StateAge {
     }
 
     /**
-     * Returns the age in nanoseconds, but ignores the first ticks after a pause. Returns {@link #NONE} if the state was never known to be
-     * up to date.
+     * Returns the age of the state in nanoseconds. The first ticks after a pause of the process do not count as proof that the state is up
+     * to date. Returns {@link #NONE} if the state was never known to be up to date.
      */
     long provenNs(final long nowNs) {
         final long atNs = provenAtNs.getAcquire();

@@ -53,7 +53,7 @@ final class StateComparison implements StateHashHandler {
         private int heardVersion;
         /** Index at which the states were last equal, 0 for none. */
         private long equalIndex;
-        /** First index at which the states differed, 0 if they were equal the last time. */
+        /** First index at which the states differed, 0 if they were equal at the last comparison. */
         private long differentIndex;
 
         Replica(final int nodeId) {
@@ -127,7 +127,8 @@ final class StateComparison implements StateHashHandler {
 
     private void onDifferent(final Replica other, final long index) {
         if (other.differentIndex == 0) {
-            // After a restart, the other node may send a hash for an index at which the states were equal before.
+            // After a restart, the other node may send a differing hash for an index at which the states were equal
+            // before. The last equal index is then no longer valid.
             other.equalIndex = other.equalIndex < index ? other.equalIndex : 0;
             other.differentIndex = index;
             NodeEvents.statesDiffer(nodeId, other.nodeId, other.equalIndex, index);
@@ -147,7 +148,9 @@ final class StateComparison implements StateHashHandler {
         return other.differentIndex != 0 && raft.membership().contains(other.nodeId);
     }
 
-    /** Adds the first difference to the status of this node, see {@link StateDifference}. */
+    /**
+     * Adds to a status reply how many members have a different state, and where the earliest difference began, see {@link StateDifference}.
+     */
     void fill(final StatusReplyEncoder reply) {
         int count = 0;
         long equalIndex = 0;
@@ -177,7 +180,8 @@ final class StateComparison implements StateHashHandler {
     }
 
     /**
-     * If this node is behind, it keeps the first hash and ignores later ones. Otherwise, it might never reach the index of the newest hash.
+     * Stores a received hash, and ignores later hashes of that member until the stored one is compared. If each new hash replaced the
+     * stored one, a node that is behind might never reach the index of a stored hash.
      */
     @Override
     public void onStateHash(final int from, final int commandVersion, final long index, final long hash) {

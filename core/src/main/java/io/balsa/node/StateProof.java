@@ -27,7 +27,7 @@ final class StateProof {
 
     /** Whether there was a proof since the start of the node. */
     private boolean isProven;
-    /** The state contains everything that was committed at this time. */
+    /** The proof: the state contains everything that was committed up to this time. */
     private long provenAtNs;
     /** Id of the read that the core must confirm for the next proof, {@link #NONE} if there is none. */
     private long askedReadId = NONE;
@@ -47,8 +47,9 @@ final class StateProof {
 
     /**
      * Returns whether the leader, which may be this node, can confirm reads. With older versions of the peer protocol, a follower cannot
-     * ask its leader for this. A node that has lost entries may not ask for a long time, so clients should use another node. A leader
-     * confirms no reads while it cannot commit an entry of its term, for example because other disks are full.
+     * ask its leader to confirm a read. A node that has lost entries is not allowed to ask until all other voters have confirmed the
+     * leader. That can take long, so clients should use another node. A leader confirms no reads while it cannot commit an entry of its
+     * term, for example because other disks are full.
      */
     boolean canAsk() {
         return !isOverdue

@@ -10,9 +10,9 @@ import io.balsa.consensus.quorum.VoteResult;
  * Detects a leader that cannot commit although a majority answers it. This happens if the other nodes store none of its entries, for
  * example because their disks are full.
  *
- * <p>One of these nodes should then be leader: it would reject writes because of its full disk, but still answer queries. The current
- * leader could not answer queries if it were elected again in a later term. A leader answers queries only after it has committed an entry
- * of its own term. That is impossible while the others have no space for the leader's earlier entries.
+ * <p>One of these nodes should then be leader: it would reject writes because of its full disk, but still answer queries. It does not help
+ * if the current leader just steps down: if it is elected again in a later term, it cannot answer queries. A leader answers queries only
+ * after it has committed an entry of its own term. That is impossible while the others have no space for the leader's earlier entries.
  *
  * <p>So the next leader must have exactly the entries that a majority stores. A node with fewer entries gets too few votes. A node with
  * more entries cannot commit them. A normal election would often choose an unsuitable node. So this leader asks a suitable node to take
@@ -33,9 +33,9 @@ final class StuckCommits {
     private static final long NONE = -1;
 
     private final int nodeId;
-    /** Number of ticks to wait, or 0 for no limit. */
+    /** Number of ticks to wait for the other voters to store this leader's entries, or 0 for no limit. */
     private final int patienceTicks;
-    /** Number of ticks within which each running voter answers. */
+    /** Number of ticks within which each running voter answers the leader at least once. */
     private final int hearingTicks;
 
     private long commitIndex = NONE;
@@ -53,7 +53,7 @@ final class StuckCommits {
         hearingTicks = electionTicks;
     }
 
-    /** Returns whether this node is leader and has waited long enough for the others to store its entries. */
+    /** Returns whether this node is leader and the others have stored none of its entries within the time limit. */
     boolean isStuck() {
         return patienceTicks > 0 && ticks > patienceTicks + hearingTicks;
     }
@@ -83,7 +83,7 @@ final class StuckCommits {
         // Repeat the search for a successor regularly, because other nodes may have come back.
         if (!lacksZone && (ticks - patienceTicks - 1) % hearingTicks == 0) {
             final int successorId = successor(raft);
-            // A leader that has committed an entry of its term answers queries.
+            // A leader that has committed an entry of its term is still useful, because it can answer queries.
             final boolean isUseless = raft.status().termAt(raft.commitIndex()) != raft.term();
             final boolean isDispensable = isUseless && isQuorum(raft.membership(), heardMask);
             heardMask = 0;

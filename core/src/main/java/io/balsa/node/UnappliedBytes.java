@@ -25,7 +25,7 @@ final class UnappliedBytes {
         newer += bytes;
     }
 
-    /** Returns the estimated length for the given applied index and last log index. */
+    /** Returns the estimated total length of the commands after {@code appliedIndex}, in bytes. */
     long sum(final long appliedIndex, final long lastLogIndex) {
         if (lastLogIndex < lastIndex) {
             // Another leader has truncated the log.

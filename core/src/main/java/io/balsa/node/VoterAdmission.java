@@ -43,7 +43,10 @@ final class VoterAdmission {
     private boolean hasBegun;
 
     private int admittedVoters;
-    /** New voters are admitted one after the other. This is the number of membership entries that the next voter has acknowledged. */
+    /**
+     * New voters are admitted one after the other; the "next voter" is the one that is being admitted now. This field is the number of
+     * membership entries that the next voter has acknowledged.
+     */
     private int acknowledgedEntries;
     /** Index of the entry that the next voter must acknowledge now, 0 for none. */
     private long awaitedIndex;
@@ -108,7 +111,7 @@ final class VoterAdmission {
         return absentTicks;
     }
 
-    /** Returns the id of a new voter that is not connected, 0 for none. Without it, the others might not reach a majority. */
+    /** Returns the id of a new voter that is not connected, 0 for none. Without that voter, the others might not reach a majority. */
     int absentId() {
         return newVoter(isConnected.negate());
     }
@@ -151,7 +154,8 @@ final class VoterAdmission {
     }
 
     private boolean passes(final long refusal) {
-        // A request to lift the two-zone rule suspends that rule. So the blocking entries will soon be committed.
+        // Uncommitted entries may block this change. A request to lift the two-zone rule waits for them, and does not
+        // fail. That request suspends the rule, so the entries will soon be committed.
         final boolean isBlocked = refusal == Refusal.MEMBERSHIP_PENDING || refusal == Refusal.NO_OWN_TERM_COMMIT;
         return refusal == Refusal.NOT_CAUGHT_UP
                 || (isBlocked && wanted.liftsZoneRule())

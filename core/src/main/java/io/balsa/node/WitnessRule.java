@@ -38,7 +38,7 @@ final class WitnessRule {
      * Creates the rule.
      *
      * @param versionOf returns the protocol version of a peer that has sent its first message, otherwise {@link ProtocolVersions#NONE}
-     * @param isWitness returns whether such a peer runs as a witness
+     * @param isWitness returns whether a peer that has sent its first message runs as a witness
      */
     WitnessRule(
             final NodeConfig config, final Raft raft, final IntUnaryOperator versionOf, final IntPredicate isWitness) {
@@ -135,8 +135,8 @@ final class WitnessRule {
     }
 
     /**
-     * Returns a form of the change that is safe with the current membership. While witnesses remain, a full voter leaves only through a
-     * joint membership.
+     * Returns a form of the change that is safe with the current membership. While witnesses remain, a full voter (one that stores data) is
+     * removed only through a joint membership.
      */
     MembershipChange safeForm(final MembershipChange change) {
         final Membership now = raft.membership();

@@ -40,7 +40,8 @@ final class ZoneRule {
     }
 
     /**
-     * Returns whether the zones of the running members allow a change. A change is not allowed if the rule would then block all commits.
+     * Returns whether the zones of the running members allow a change. A change is not allowed if the two-zone rule would then block all
+     * commits.
      */
     boolean allows(final MembershipChange change) {
         final Membership now = raft.membership();

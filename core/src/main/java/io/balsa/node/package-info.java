@@ -32,9 +32,9 @@
  * <h2>Leadership</h2>
  *
  * <p>A {@link io.balsa.node.LeadershipListener} is notified when its node becomes leader. The listener is also notified when the node may
- * lose leadership. This notification comes before another node can be elected. For this, {@code LeadershipNotice} asks the core whether
- * this leader has a lease. Voters that run the first release of Balsa do not respect leases. So there is no lease while such a voter is
- * connected. Renewing a lease needs messages. So a leader renews it only if there are listeners, or queries with
+ * lose leadership. This notification comes before another node can be elected. To ensure this, {@code LeadershipNotice} asks the core
+ * whether this leader has a lease. Voters that run the first release of Balsa do not respect leases. So there is no lease while such a
+ * voter is connected. Renewing a lease needs messages. So a leader renews it only if there are listeners, or queries with
  * {@link io.balsa.client.ReadMode#LEASE}.
  *
  * <h2>Snapshots</h2>
@@ -56,10 +56,10 @@
  * that need the missing entries, and clients then ask another node ({@code StrandedReads}).
  *
  * <p>If a majority has no space, a leader with space cannot commit its writes. After some time ({@code StuckCommits}), the leader transfers
- * leadership to another node. A majority must already have all entries of that node. If there is no such node, the leader keeps its role
- * and rejects writes. With an even number of voters, this can happen even if all nodes run. If the nodes then restart, the new leader
- * cannot confirm queries until there is space. After some seconds, the nodes reject all queries except those that ask for a local read
- * ({@code StrandedReads}).
+ * leadership to another node. It chooses a node whose entries are all stored by a majority. If there is no such node, the leader keeps its
+ * role and rejects writes. With an even number of voters, there may be no such node even if all nodes run. If the nodes then restart, the
+ * new leader cannot confirm queries until there is space. After some seconds, the nodes reject all queries except those that ask for a
+ * local read ({@code StrandedReads}).
  *
  * <h2>Addresses</h2>
  *
@@ -90,8 +90,8 @@
  * tasks:
  *
  * <ul>
- *   <li>{@code NodeRecovery} stores a mark in the data directory, so that the restriction survives a restart. A repair of the log writes
- *       this mark, too.
+ *   <li>{@code NodeRecovery} records the loss in the data directory, so that the restriction survives a restart. A repair of the log writes
+ *       this record, too.
  *   <li>{@code PeerIndexes} stores the highest committed index that each other member has reported. {@code PeerReports} sends this index back to
  *       the member on each new connection, before any vote request.
  *   <li>{@code FirstElection} gives the other members time to connect before a node without data starts an election. This matters if
@@ -113,9 +113,9 @@
  *       result is the same as with an old copy.
  *   <li>A node uses an older version of the peer protocol. While such nodes run, nodes with different logs may follow the same leader, and
  *       their data may then differ.
- *   <li>A log has no origin, for example after the upgrade of an old cluster. The next leader that supports origins adds an origin. That
- *       can take longer if the first entries are already deleted, or if disks are full. All members must then be connected, support origins
- *       and have disk space.
+ *   <li>A log has no origin, for example after the upgrade of an old cluster. The next leader that supports origins adds an origin. If the
+ *       first entries are already deleted, or if disks are full, the leader must wait. It then adds the origin only when all members are
+ *       connected, support origins and have disk space.
  *   <li>A client learns the origin only when it connects to a leader. The client may never have learned an origin, because the log had none
  *       yet. It then keeps its session even after all nodes were emptied. If a client has learned an origin and a new leader reports a
  *       different one, the client opens a new session.
@@ -141,7 +141,8 @@
  * </pre>
  *
  * <p>All commands of a batch have the same times, because the times are those of the duty cycle. The waiting time in the ingress ring is
- * measured only from the previous cycle on. So the measured time is too short if the core accepted no requests for several cycles.
+ * measured only from the previous duty cycle, not from the arrival of the request. So the measured time is too short if the core accepted
+ * no requests for several cycles.
  *
  * <p>Recording costs very little. Most of the cost is reading the clock, which happens once per stage for a whole batch.
  *

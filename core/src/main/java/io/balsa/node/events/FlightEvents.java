@@ -61,7 +61,10 @@ public final class FlightEvents {
         }
     }
 
-    /** The first use of an event class loads much of the recorder. Without this check, a node would pause at its first election. */
+    /**
+     * Returns whether the Flight Recorder was started. The first use of an event class loads much of the recorder's code. Without this
+     * check, this loading would pause a node at its first election, even if nothing is recorded.
+     */
     private static boolean isRecorderStarted() {
         return IS_AVAILABLE && FlightRecorder.isInitialized();
     }

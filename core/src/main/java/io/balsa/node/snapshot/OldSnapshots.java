@@ -58,7 +58,7 @@ final class OldSnapshots implements Agent {
                 SnapshotEvents.damaged(nodeId, e);
             }
         } catch (final IOException e) {
-            // The remaining files are deleted after the next snapshot.
+            // Ignore the error. The remaining old snapshots are deleted after the next snapshot is taken.
             return 1;
         } finally {
             isWorking = false;

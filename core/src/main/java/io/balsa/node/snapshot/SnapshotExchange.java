@@ -44,7 +44,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     private Runnable onDamaged = () -> {};
     private IntConsumer onAwaited = leaderId -> {};
     private IntPredicate hasOtherLog = memberId -> false;
-    /** Connected members that get no snapshot, because they are too old. */
+    /** Connected members that get no snapshot, because their release is too old to read it. */
     private final IntHashSet tooOldIds = new IntHashSet();
 
     private boolean isHeldUp;
@@ -98,10 +98,10 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Offers the newest snapshot if its index is high enough. The member may already have a part of an older snapshot. If that snapshot
-     * still exists, the member can receive the rest of it instead.
+     * Offers the newest snapshot to a member, if the snapshot's index is at least {@code minIndex}. The member may already have a part of
+     * an older snapshot. If that snapshot still exists, the member can receive the rest of it instead.
      *
-     * @return minimum index that the member will have after the snapshot, or 0
+     * @return minimum index that the member will have after the snapshot, or 0 if no offer was sent
      */
     long offer(final int peerId, final long term, final long minIndex) {
         final SnapshotFile newest = store.latest();
@@ -113,9 +113,9 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Returns whether the log has the last entry of a snapshot. This node may have become leader while it was still receiving a snapshot.
-     * That snapshot can come from a leader of a later term. If this node sent it to a member, the member would acknowledge entries that
-     * this node lacks. That would stop this node.
+     * Returns whether the last entry that a snapshot covers belongs to this node's log. This node may have become leader while it was still
+     * receiving a snapshot. That snapshot can come from a leader of a later term. If this node sent it to a member, the member would
+     * acknowledge entries that this node lacks. Such an acknowledgement would stop this node.
      */
     private boolean isOfThisLog(final SnapshotHead head) {
         return head.index() <= raft.commitIndex()
@@ -146,7 +146,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         if (verdict == SnapshotVerdict.WANTED) {
             onAwaited.accept(from);
         }
-        // A snapshot that contains only entries which are already committed here would not help.
+        // Accept only a snapshot beyond this node's commit index. An older snapshot would add nothing.
         final long leastOfUse = Math.min(id.index(), Math.max(leastIndex, raft.commitIndex() + 1));
         if (verdict == SnapshotVerdict.WANTED
                 && toTransfer(SnapshotRing.Kind.RECEIVE, from, id, leastOfUse, store.discardCount())) {
@@ -179,7 +179,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        // Ignore parts from a member with a different log. This node may request them to continue an earlier transfer.
+        // Ignore parts from a member with a different log. This node may have requested them itself, to continue an
+        // earlier transfer.
         if (!hasOtherLog.test(from)) {
             toTransfer.offerPart(from, id, number, buffer, offset, length);
             wakeTransfer.run();
@@ -195,7 +196,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
 
     @Override
     public void onSnapshotGone(final int from, final SnapshotId id) {
-        // The member names its newest snapshot as a replacement. Ignore it if the member has a different log.
+        // The member lacks the requested snapshot, and proposes its newest one instead. Ignore that proposal if the
+        // member has a different log.
         toTransfer(SnapshotRing.Kind.GONE, from, hasOtherLog.test(from) ? NO_SNAPSHOT : id, 0, 0);
     }
 
@@ -275,7 +277,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         if (installation == Installation.LATER && isReceived) {
             return false;
         }
-        // The installed snapshot may be older than the offered one. The core must stop waiting in that case, too.
+        // The installed snapshot may be older than the offered one. The core must stop waiting for the offered snapshot
+        // in that case, too.
         raft.abandonSnapshot();
         offers.onTransferEnded(isReceived && installation == Installation.DONE);
         return true;

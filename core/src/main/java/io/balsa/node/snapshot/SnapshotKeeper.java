@@ -21,8 +21,8 @@ import io.balsa.statemachine.StateMemory;
 /**
  * Decides when this node takes a snapshot. Also deletes old log entries, and installs received snapshots.
  *
- * <p>A snapshot is taken after a number of applied entries. Each member does this at different indexes. So members that share a machine or
- * a disk do not all write at the same time, and a quorum never writes at the same time.
+ * <p>A snapshot is taken after a number of applied entries. Each member does this at different indexes. So the members of a quorum, or
+ * members that share a machine or a disk, do not all write at the same time.
  *
  * <p>With large entries, a snapshot is taken earlier: when the log is longer than both a configured limit and the last snapshot
  * (dissertation, 5.1.2). A starting node reads the snapshot and the log. So the log must stay short enough for a fast start, but the node
@@ -37,15 +37,15 @@ import io.balsa.statemachine.StateMemory;
  * accepts none.
  *
  * <p>If the disk has no room for a snapshot, the node deletes entries and older snapshots in the same way. It also deletes the empty files
- * that the log keeps for reuse. If its own snapshot did not fit, it then tries once more. If a received snapshot did not fit, the node
- * takes a snapshot of its own. It can then delete more entries before the leader's next offer.
+ * that the log keeps for reuse. If the snapshot that did not fit was its own, the node then tries once more to write it. If a received
+ * snapshot did not fit, the node takes a snapshot of its own. It can then delete more entries before the leader's next offer.
  *
  * <p>Threading: the consensus duty cycle.
  */
 final class SnapshotKeeper {
     /** The result of installing a received snapshot. */
     enum Installation {
-        /** The snapshot was installed, or the log is already newer. */
+        /** The snapshot was installed, or it is not needed because the log is already newer. */
         DONE,
         /** The previous snapshot is still being loaded; try again later. */
         LATER,
@@ -55,7 +55,7 @@ final class SnapshotKeeper {
         REFUSED
     }
 
-    /** Number of ticks between two requests for a snapshot that this node needs for its next start. */
+    /** Number of ticks between two requests for a snapshot that replaces a damaged one. The node needs it for its next start. */
     private static final int REPLACE_TICKS = 50;
 
     /**
@@ -89,9 +89,9 @@ final class SnapshotKeeper {
     private final int leastRoomBytes;
     private final boolean isWitness;
     private long nextIndex;
-    /** Index from which the node measures the log to decide when the next snapshot is due. */
+    /** Index from which the node measures the length of the log, to decide when the next snapshot is due. */
     private long plannedAfter;
-    /** Length of the log after which this member takes a snapshot, in bytes. */
+    /** The next snapshot is due when the log after {@code plannedAfter} reaches this length, in bytes. */
     private long dueBytes;
 
     private long nextLookIndex;
@@ -99,7 +99,7 @@ final class SnapshotKeeper {
     private long requestedIndex;
 
     private long failedIndex;
-    /** Index of the last rejected snapshot, 0 for none. The rejection is logged only once. */
+    /** Index of the last received snapshot that could not be installed, 0 for none. The failure is logged only once per snapshot. */
     private long refusedIndex;
 
     private boolean isSupported = true;
@@ -109,11 +109,11 @@ final class SnapshotKeeper {
     private int fullTicks;
     /** Remaining ticks in which the log deletes files to make room for a snapshot; 0 if it is not doing so. */
     private int clearTicks;
-    /** Whether the node must take a snapshot after the log has made room. */
+    /** Whether the node must take a snapshot after the log has deleted files to free disk space. */
     private boolean isSnapshotOwed;
     /**
-     * Whether the next snapshot of this node is a second attempt, after the log has made room. If it fails, too, the node waits for the
-     * next regular one.
+     * Whether the next snapshot of this node is a second attempt, after the log has freed disk space. If that attempt fails, too, the node
+     * waits until the next regular snapshot is due.
      */
     private boolean isSecondAttempt;
 
@@ -164,9 +164,9 @@ final class SnapshotKeeper {
     }
 
     /**
-     * Requests a snapshot that cannot wait for new entries. There are two cases. First, snapshots were damaged, so there is a gap between
-     * the newest snapshot and the start of the log. The request is then repeated, because the disk may work later. Second, the log has
-     * filled the disk.
+     * Handles a tick. In two cases, a snapshot is needed even if no new entries arrive, and this method requests it. First, snapshots were
+     * damaged, so there is a gap between the newest snapshot and the start of the log. The request is then repeated, because the disk may
+     * work later. Second, the log has filled the disk.
      */
     void tick() {
         ticksWithout = newestIndex() < log.baseIndex() ? ticksWithout + 1 : 0;
@@ -264,7 +264,7 @@ final class SnapshotKeeper {
             }
         }
         if (appliedIndex < nextIndex && requestedIndex == 0) {
-            // This is the normal case.
+            // The normal case: no snapshot is due or requested.
             return false;
         }
         final long newest = newestIndex();
@@ -304,7 +304,8 @@ final class SnapshotKeeper {
                 // Do not retry now: the cause, such as a full disk, is probably still there. The client will retry.
                 requestedIndex = 0;
             }
-            // Compact anyway. The new snapshot exists if only the deletion of an older snapshot has failed.
+            // Compact the log despite the error. The new snapshot may exist: perhaps only the deletion of an older
+            // snapshot has failed.
             compact();
             planAfter(apply.appliedIndex());
             return;
@@ -313,8 +314,8 @@ final class SnapshotKeeper {
             compact();
             endClearing();
             if (everyEntries > 0 && fullTicks >= REUSE_TICKS) {
-                // The node deleted older snapshots while this one was still being written. Now the previous one can be
-                // deleted, too.
+                // The disk is still full. The node had to keep the previous snapshot while the new one was being
+                // written. Now it can delete the previous snapshot, too.
                 older.giveUp();
             }
         }
@@ -334,8 +335,8 @@ final class SnapshotKeeper {
     }
 
     private long firstNeeded(final boolean isFull) {
-        // A received snapshot may exist before it is installed. Until then, the entries of the log must still be
-        // applied.
+        // Keep all entries that are not applied yet. A received snapshot may already cover them, but they are needed
+        // until that snapshot is installed.
         long first = Math.min(store.neededAfter(), apply.appliedIndex()) + 1;
         if (raft.isLeader() && !isFull) {
             final Membership membership = raft.membership();
@@ -430,8 +431,8 @@ final class SnapshotKeeper {
         final SnapshotFile newest = store.latest();
         dueBytes = Math.max(mostLogBytes - mostLogBytes / 2 * slot / members, newest == null ? 0 : newest.length());
         final long offset = everyEntries * slot / members;
-        // The next index is this member's offset plus a multiple of everyEntries. It is at least half an interval after
-        // the last snapshot.
+        // The index of the next snapshot is this member's offset plus a multiple of everyEntries. It is at least
+        // everyEntries / 2 after the last snapshot.
         final long earliest = index + (everyEntries + 1) / 2;
         nextIndex = offset + (earliest - offset + everyEntries - 1) / everyEntries * everyEntries;
     }

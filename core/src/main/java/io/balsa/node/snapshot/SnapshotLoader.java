@@ -8,7 +8,7 @@ import org.agrona.concurrent.Agent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a received snapshot into the state machine, in parallel to the duty cycle. Meanwhile, the node still answers its leader. It also
+ * Loads a received snapshot into the state machine, in parallel with the duty cycle. Meanwhile, the node still answers its leader. It also
  * stores and acknowledges new entries, which it applies after the snapshot was loaded.
  *
  * <p>Threading: the consensus duty cycle calls {@link #offer}. After that, it does not use the state machine until the snapshot is loaded,

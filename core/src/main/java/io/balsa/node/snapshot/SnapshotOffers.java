@@ -6,10 +6,11 @@ import java.util.List;
 
 /**
  * The offers of snapshots that this node has not answered yet, at most one per leader. Until the answer arrives, a leader sends this node
- * no entries and keeps its log for it.
+ * no entries and keeps the log entries that this node will need.
  *
  * <p>Each answer goes to the node that made the offer, even if this node follows another leader of that term. One term can have two leaders
- * if a cluster was started again with empty disks. This node may later follow the first leader again.
+ * if a cluster was started again with empty disks. This node may later follow the offering leader again, which would then still wait for
+ * the answer.
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only for an offer.
  */
@@ -29,12 +30,12 @@ final class SnapshotOffers {
         add(new Offer(leaderId, term, index, Outcome.OPEN));
     }
 
-    /** Adds an offer for which no transfer starts. */
+    /** Adds an offer whose answer is already known, so that no transfer starts. */
     void addEnded(final int leaderId, final long term, final long index, final boolean succeeded) {
         add(new Offer(leaderId, term, index, outcomeOf(succeeded)));
     }
 
-    /** Ends all offers that wait for the transfer. */
+    /** Sets the answer of all offers that were waiting for the end of the transfer. */
     void onTransferEnded(final boolean succeeded) {
         offers.replaceAll(offer -> offer.outcome() == Outcome.OPEN
                 ? new Offer(offer.leaderId(), offer.term(), offer.index(), outcomeOf(succeeded))

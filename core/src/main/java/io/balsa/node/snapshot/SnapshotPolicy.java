@@ -12,7 +12,7 @@ package io.balsa.node.snapshot;
  * @param writeBytesPerSecond maximum speed at which a snapshot is written
  * @param prefersFollowers whether the node asks followers for the parts of a snapshot before it asks the leader
  * @param electionTimeoutNs shortest election timeout; the node waits at least as long for a part
- * @param maxResponseBytes maximum length of a response, which limits the parts for clients
+ * @param maxResponseBytes maximum length of a response, which limits the length of the parts that are sent to clients
  * @param isWitness whether this node is a witness, whose snapshots have no state
  */
 public record SnapshotPolicy(

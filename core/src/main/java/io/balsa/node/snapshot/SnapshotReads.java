@@ -163,8 +163,8 @@ final class SnapshotReads implements Agent {
             return refusal(
                     request, "the snapshot cannot be read: index=" + request.index() + ", reason=" + e.getMessage());
         } catch (final OutOfMemoryError e) {
-            // Java throws this error even if only the limit for direct memory is reached. The heap is then not
-            // affected.
+            // Java also throws this error when only direct memory has run out. The heap is then intact, so the node can
+            // continue.
             return refusal(request, "too little direct memory to read a snapshot: bytes=" + pieceBytes);
         }
     }

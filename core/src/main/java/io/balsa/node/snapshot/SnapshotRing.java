@@ -25,7 +25,7 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * <p>Threading: one thread offers messages. One other thread polls and checks for messages.
  */
 final class SnapshotRing {
-    /** Space for about a thousand messages without a part. */
+    /** Initial length of the ring in bytes. It is enough for about a thousand messages that contain no part of a file. */
     private static final int FIRST_LENGTH = 1 << 16;
     /** The ring accepts messages of up to an eighth of its length. */
     private static final int MESSAGES_PER_RING = 8;
@@ -39,7 +39,7 @@ final class SnapshotRing {
         RECEIVE,
         /** A node requests {@code count} parts, starting with part {@code number}. */
         PULL,
-        /** A part and its number. */
+        /** A part of a snapshot file; {@code number} is the number of the part. */
         PART,
         /** A part from the node is arriving, and is not complete yet. The snapshot field is not used. */
         ARRIVING,
@@ -102,7 +102,7 @@ final class SnapshotRing {
     }
 
     private final int fullLength;
-    /** Whether the last attempt to allocate the full length failed. */
+    /** Whether an attempt to allocate the larger ring has failed. Only the larger ring has space for parts of files. */
     private boolean isMemoryShort;
 
     /**
@@ -122,7 +122,7 @@ final class SnapshotRing {
         fullLength = Math.max(2 * FIRST_LENGTH, Integer.highestOneBit(needed - 1) << 1);
     }
 
-    /** Adds a message without a part. */
+    /** Adds a message that contains no part of a file. */
     boolean offer(final Kind kind, final int nodeId, final SnapshotId id, final long number, final int count) {
         final int claimed = claim(kind, nodeId, id, number, count, 0);
         if (claimed < 0) {
@@ -132,7 +132,7 @@ final class SnapshotRing {
         return true;
     }
 
-    /** Adds a message with a part. */
+    /** Adds a message that contains a part of a file. */
     boolean offerPart(
             final int nodeId,
             final SnapshotId id,
@@ -211,8 +211,8 @@ final class SnapshotRing {
     }
 
     /**
-     * Replaces the ring with a larger one. Returns false if there is no memory. Only the first attempt makes the JVM search for free
-     * memory, which takes half a second.
+     * Replaces the ring with a larger one. Returns false if there is no memory. A failed allocation blocks the thread for half a second
+     * while the JVM searches for free memory. So after a failure, this method tries again only if enough memory is free.
      */
     private boolean grow() {
         if (isMemoryShort && StateMemory.freeBytes() < fullLength + RingBufferDescriptor.TRAILER_LENGTH) {
@@ -222,8 +222,8 @@ final class SnapshotRing {
             offered = Ring.of(fullLength);
             return true;
         } catch (final OutOfMemoryError e) {
-            // Java throws this error even if only the limit for direct memory is reached. The heap is then not
-            // affected.
+            // Java also throws this error when only direct memory has run out. The heap is then intact, so the node can
+            // continue.
             isMemoryShort = true;
             return false;
         }

@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>The next snapshot is due before the log has used the space. The node assumes that the state grows by at most as many bytes as the
- *       log does. Half of the spare space is kept for the entries that arrive while the snapshot is written.
- *   <li>If the log grows faster, or if other programs use the space, the log is not allowed to create a new file. But it may always create
- *       its second file, because a log with one file cannot be compacted.
+ *       log does. The log may use half of the space that the snapshot does not need. The other half is kept for the entries that arrive
+ *       while the snapshot is written.
+ *   <li>If the log grows faster than that, or if other programs use the space, the log is not allowed to create a new file. But it may
+ *       always create its second file, because a log with one file cannot be compacted.
  * </ul>
  *
  * <p>Space is reserved only if the disk has had room for a second snapshot at some time since the last snapshot. The second snapshot is
- * assumed to have the same length. The space of the log entries before the last snapshot counts as free, because the node deletes them if
- * necessary.
+ * assumed to be as long as the last one. The space of the log entries before the last snapshot counts as free, because the node deletes
+ * them if necessary.
  *
  * <p>Threading: the snapshot thread reads the free space, because some file systems are slow to report it. Any thread may call the other
  * methods.
@@ -36,8 +37,8 @@ final class SnapshotSpace implements Agent {
      */
     private static final int LEAST_PART = 4;
     /**
-     * The next snapshot may be larger than the last one. The space reserved for this is the last snapshot's length divided by this number,
-     * but at least one log segment.
+     * The next snapshot may be larger than the last one. The space reserved for this growth is the last snapshot's length divided by this
+     * number, but at least one log segment.
      */
     private static final int GROWTH_PART = 8;
 
@@ -49,7 +50,8 @@ final class SnapshotSpace implements Agent {
     private final LongSupplier stateIndex;
     private long lookedNs;
     /**
-     * The newest snapshot at the last check. {@code isPossible} tells whether the disk has had room for a second one since it was taken.
+     * The newest snapshot at the last check of the free space. {@code isPossible} tells whether the disk has had room for a second snapshot
+     * at any time since this one was taken.
      */
     private volatile @Nullable SnapshotFile last;
 
@@ -111,7 +113,7 @@ final class SnapshotSpace implements Agent {
         return "snapshot-space";
     }
 
-    /** Reads the free space. Always returns 0, because this creates no further work. */
+    /** Reads the free space. Always returns 0 as the amount of work, because this creates no further work. */
     @Override
     public int doWork() {
         writtenBytes = writer.writtenBytes();

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * member may have the file. The timeout is {@value #ANSWER_TICKS} ticks of 5 ms, or an election timeout if that is longer. Until it has
  * tried each member once, the node skips disconnected members without waiting.
  *
- * <p>After too many unanswered requests, the node changes to another snapshot, if a member has one with a sufficient index. The limit is
+ * <p>After too many unanswered requests, the node changes to another snapshot, if a member has one that is new enough. "Too many" means
  * {@value #PATIENCE} requests, or the number of members if that is more. If no member has such a snapshot, the node gives up, and the
  * leader makes a new offer. The incomplete snapshot with the most received bytes stays on disk. A later transfer continues with it, if the
  * leader's log still has all entries after that snapshot.
@@ -49,7 +49,10 @@ final class SnapshotTransfer implements Agent {
 
     private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int ANSWER_TICKS = 100;
-    /** Factor for the timeout while a part is arriving. The sender has then received the request, and only the network is slow. */
+    /**
+     * The timeout is multiplied by this factor while a part is arriving. The sender has then received the request, and only the network is
+     * slow.
+     */
     private static final int STALL_FACTOR = 4;
 
     private static final int PATIENCE = 8;
@@ -88,7 +91,7 @@ final class SnapshotTransfer implements Agent {
     private int restTicks;
     private int unanswered;
     private long leastIndex;
-    /** Another snapshot whose index is high enough. {@link #insteadAt} is the member that has it. */
+    /** A snapshot that this node could receive instead of the wanted one. {@link #insteadAt} is the member that has it. */
     private @Nullable SnapshotId instead;
 
     private int insteadAt;
@@ -137,7 +140,7 @@ final class SnapshotTransfer implements Agent {
         takeInTime();
         int work = tellEnd() ? 1 : 0;
         work += in.poll(handler, BATCH);
-        // Check the timeout only now, because messages may have arrived while the disk blocked this thread.
+        // Check the timeout only after the poll, because messages may have arrived while the disk blocked this thread.
         if (wanted != null && silentTicks >= (isInPart ? STALL_FACTOR : 1) * answerTicks) {
             askAnother();
         }
@@ -233,7 +236,10 @@ final class SnapshotTransfer implements Agent {
         }
     }
 
-    /** Handles a damaged snapshot. The other node gets the file from another member, or a newer snapshot later. */
+    /**
+     * Handles a snapshot that was found to be damaged while it was being sent. The receiver gets the file from another member, or a newer
+     * snapshot later.
+     */
     private void onDamaged(final StorageException damage) {
         SnapshotEvents.damaged(nodeId, damage);
         out.offer(SnapshotRing.Kind.DAMAGED, nodeId, SnapshotExchange.NO_SNAPSHOT, 0, 0);
@@ -254,12 +260,14 @@ final class SnapshotTransfer implements Agent {
     private void onOffer(final int from, final SnapshotId id, final long newLeastIndex) {
         leastIndex = newLeastIndex;
         unanswered = 0;
-        // The sender of this offer does not wait for the result of the previous transfer.
+        // Discard the unreported result of the previous transfer. The sender of this offer does not wait for that
+        // result.
         owedEnd = null;
         try {
             final SnapshotFile newest = store.latest();
             if (newest != null && newest.head().index() >= leastIndex && !isWithdrawn(newest)) {
-                // The node could not install this snapshot yet, for example because of missing space.
+                // This node already has a suitable snapshot, but could not install it yet, for example because of a
+                // full disk.
                 end(SnapshotRing.Kind.RECEIVED, newest.id(), REST_TICKS);
                 return;
             }
@@ -301,7 +309,10 @@ final class SnapshotTransfer implements Agent {
         }
     }
 
-    /** Handles a member without the requested file. Its newest snapshot can be used instead if the index is sufficient. */
+    /**
+     * Handles a member without the requested file. That member's newest snapshot can be used instead, if its index is at least
+     * {@code leastIndex}.
+     */
     private void onGone(final int from, final SnapshotId other) {
         final SnapshotId asked = wanted;
         if (asked == null || from != sourceId) {
@@ -324,7 +335,7 @@ final class SnapshotTransfer implements Agent {
         }
     }
 
-    /** Handles a broken connection. Requests to that node are lost, even if it is connected again. */
+    /** Handles a broken connection. The requests that were sent to that node are lost, even if it has connected again. */
     private void onLeft(final int from) {
         sender.forget(from);
         if (from == sourceId) {
@@ -369,7 +380,7 @@ final class SnapshotTransfer implements Agent {
                     askAnother();
                 }
                 case NOT_WANTED, OTHER_SNAPSHOT -> {
-                    // The part is late or repeated.
+                    // Ignore the part: it arrived too late, or it is a duplicate.
                 }
             }
         } catch (final IOException e) {
@@ -456,7 +467,10 @@ final class SnapshotTransfer implements Agent {
         tellEnd();
     }
 
-    /** Reports the end of a transfer. This message must not be lost, because no other node asks for it again. */
+    /**
+     * Reports the end of a transfer. If the ring is full, the next call tries again. The report must not be lost, because nothing would
+     * request it again.
+     */
     private boolean tellEnd() {
         final SnapshotRing.Kind how = owedEnd;
         final SnapshotId id = endedId;

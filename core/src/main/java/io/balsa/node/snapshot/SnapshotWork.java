@@ -100,7 +100,7 @@ public final class SnapshotWork {
     /**
      * Offers the newest snapshot to a member. If that snapshot is too old, requests a new one.
      *
-     * @return minimum index that the member will have after the snapshot, or 0
+     * @return minimum index that the member will have after the snapshot, or 0 if no offer was sent
      */
     public long offer(final int peerId, final long term, final long minIndex) {
         if (exchange.isTooOld(peerId)) {

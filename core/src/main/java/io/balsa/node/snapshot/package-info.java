@@ -17,7 +17,7 @@
  * </pre>
  *
  * <p><b>Taking.</b> Each member takes its snapshots at different indexes than the others. The consensus thread only creates a view of the
- * state, which is cheap. The node keeps the log after its oldest snapshot.
+ * state, which is cheap. The node keeps all log entries after its oldest snapshot.
  *
  * <p><b>Receiving.</b> The leader offers a snapshot to a follower that needs entries which the leader has deleted. The follower requests
  * the file in parts, from any member that has it. While the follower loads the snapshot, it applies no entries.
