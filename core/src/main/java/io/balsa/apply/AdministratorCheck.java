@@ -24,8 +24,8 @@ public final class AdministratorCheck {
     }
 
     /**
-     * Returns whether the state contains everything that was acknowledged before the given term began. If not, the state may lack the login
-     * of a client.
+     * Returns whether the state contains everything that was acknowledged before the given term began. If not, the state may not yet
+     * contain a client's recent login, and the check could wrongly fail.
      *
      * @param term the current term of a leader
      */
@@ -45,7 +45,7 @@ public final class AdministratorCheck {
         } catch (final CommandRejectedException e) {
             return String.valueOf(e.getMessage());
         } catch (final Throwable e) {
-            // A client must not be able to stop the node.
+            // Report the exception as a rejection: a client's request must not be able to stop the node.
             MachineCalls.throwUnlessHarmless(e);
             return "the state machine could not decide who may administer the cluster: cause=" + MachineCalls.textOf(e);
         }

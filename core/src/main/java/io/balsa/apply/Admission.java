@@ -10,6 +10,9 @@ public enum Admission {
     SESSION_UNKNOWN,
     /** Already applied, and the client has acknowledged the reply. Not applied again. */
     REPLY_EVICTED,
-    /** Not applied, because the sequence number is beyond the window of the session. */
+    /**
+     * Not applied, because the sequence number is too far ahead of the last one that the client has acknowledged (beyond the session's
+     * window).
+     */
     WINDOW_EXCEEDED
 }

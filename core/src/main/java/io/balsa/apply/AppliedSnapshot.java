@@ -30,7 +30,7 @@ public final class AppliedSnapshot implements AutoCloseable {
         this.state = state;
     }
 
-    /** Returns the head of the snapshot. */
+    /** Returns the metadata of the snapshot, such as its index, term and membership. */
     public SnapshotHead head() {
         return head;
     }

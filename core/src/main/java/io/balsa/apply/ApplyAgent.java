@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Ownership: the agent owns the cursor, the state machine, the session table and the consumer side of the read queue. {@link #onClose}
  * closes only the state machine.
  *
- * <p>Errors: an exception during an entry is wrapped in an {@link ApplyException} that names the entry. Each later {@link #doWork} throws
- * it again, so no entry is ever skipped. But most exceptions of the state machine are only reported to the client, see
- * {@link MachineCalls}. Exceptions about a damaged log are not wrapped.
+ * <p>Errors: an exception while an entry is applied is wrapped in an {@link ApplyException} that names the entry. Each later
+ * {@link #doWork} throws it again, so no entry is ever skipped. But most exceptions of the state machine are only reported to the client,
+ * see {@link MachineCalls}. Exceptions about a damaged log are not wrapped.
  */
 public final class ApplyAgent implements Agent {
     private final LogCursor cursor;
@@ -62,9 +62,9 @@ public final class ApplyAgent implements Agent {
     private final AtomicLong appliedIndex = new AtomicLong();
     private volatile boolean awaitingRestore;
     private boolean placed;
-    /** Whether timers of the current entry still have to expire. */
+    /** Whether the current entry has advanced the clock, and some timers that are now due have not been handled yet. */
     private boolean isInEntry;
-    /** Whether the state machine has changed since {@link StateMachine#onBatchEnd}. */
+    /** Whether the state machine has changed since the last call of {@link StateMachine#onBatchEnd}. */
     private boolean hasChanged;
 
     private long appliedTerm;
@@ -118,8 +118,8 @@ public final class ApplyAgent implements Agent {
     }
 
     /**
-     * Limits how long each {@link #doWork} spends on entries. Queries and events each get the same time again. By default, there is no
-     * limit.
+     * Limits how long each {@link #doWork} spends on entries. The same limit applies separately to queries and to events. By default, there
+     * is no limit.
      */
     public void limitTime(final NanoClock clock, final long maxNs) {
         limit.limitTime(clock, maxNs);
@@ -135,7 +135,8 @@ public final class ApplyAgent implements Agent {
     }
 
     /**
-     * Enables or disables replies to commands and sessions. They are enabled if the node is the leader or has clients that wait for them.
+     * Enables or disables replies to commands and to session requests. The caller enables them if the node is the leader or has clients
+     * that wait for replies.
      */
     public void respond(final boolean on) {
         reply.respond(on);
@@ -147,7 +148,7 @@ public final class ApplyAgent implements Agent {
      * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}.
      *
      * @param offset offset of the payload of the command's entry
-     * @param length length of that payload, including its head
+     * @param length length of that payload, including the header before the command
      */
     public boolean canTake(final DirectBuffer buffer, final int offset, final int length, final long pendingBytes) {
         if (awaitingRestore || failure != null) {
@@ -230,11 +231,12 @@ public final class ApplyAgent implements Agent {
      * Loads the sessions, the state and the applied index from a snapshot. The next applied entry is the one after its index. If this fails
      * half-way, the agent stops permanently. A restart loads the snapshot again.
      *
-     * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}. After {@link #awaitRestore}, any other thread.
+     * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}. After {@link #awaitRestore}, any other thread may
+     * call this.
      *
      * @param snapshot the snapshot, positioned at its first byte, with a higher index than {@link #appliedIndex}; it is read to its end but
      *     not closed
-     * @throws ApplyException if it is damaged or cannot be loaded
+     * @throws ApplyException if the snapshot is damaged or cannot be loaded
      */
     public void restore(final SnapshotReader snapshot) {
         if (failure != null) {
@@ -298,7 +300,7 @@ public final class ApplyAgent implements Agent {
         return clock.timeMs();
     }
 
-    /** Returns a time before which no timer expires, or {@link Timers#NOT_SCHEDULED} if there is no timer. */
+    /** Returns a lower bound for the next expiry of a timer, or {@link Timers#NOT_SCHEDULED} if there is no timer. */
     public long nextTimerMs() {
         return clock.nextExpiryMs();
     }
@@ -369,8 +371,8 @@ public final class ApplyAgent implements Agent {
 
     private int applyCommitted() {
         if (!placed) {
-            // The position is set only here, because a snapshot may be loaded first. The log may not start with the
-            // first entry.
+            // Position the cursor here, not in the constructor: a snapshot may be loaded first, and the log may no
+            // longer contain index 1.
             cursor.seek(appliedIndex.getPlain() + 1);
             hashes.restart(appliedIndex.getPlain());
             placed = true;

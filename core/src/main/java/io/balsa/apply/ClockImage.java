@@ -21,8 +21,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +----------------+----------------+
  * </pre>
  *
- * <p>All fields are little endian. This part starts with a negative number, where older releases expect the number of sessions. So they
- * reject a snapshot with a clock.
+ * <p>All fields are little endian. This part starts with a negative number, where older releases expect the number of sessions. So older
+ * releases reject a snapshot with a clock.
  *
  * <p>Threading: created by the apply thread, then used by one other thread.
  */
@@ -34,7 +34,7 @@ final class ClockImage {
     private static final int TIMERS_PER_WRITE = 4096;
 
     private final long timeMs;
-    /** The id and the expiry of each timer. */
+    /** Two elements per timer: its id, then its expiry time. */
     private final long[] timers;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[TIMERS_PER_WRITE * TIMER_LENGTH]);

@@ -49,7 +49,10 @@ final class CommandEntries {
         return count.getAcquire();
     }
 
-    /** Applies the command at the cursor, unless it is repeated or rejected. Returns whether the state machine was called. */
+    /**
+     * Applies the command at the cursor, unless the session table finds that it is a duplicate or rejects it. Returns whether the state
+     * machine was called.
+     */
     boolean apply(final LogCursor cursor) {
         final DirectBuffer buffer = cursor.buffer();
         final int offset = cursor.payloadOffset();

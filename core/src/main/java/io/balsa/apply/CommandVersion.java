@@ -9,7 +9,7 @@ import io.balsa.statemachine.UnknownVersionException;
 /**
  * The active command version. Only log entries change it, so it changes at the same index on all replicas.
  *
- * <p>Threading: the apply thread. Errors: {@link UnknownVersionException} if the state machine is too old.
+ * <p>Threading: the apply thread. Errors: {@link UnknownVersionException} if the state machine does not support the active version.
  */
 final class CommandVersion {
     private final int newest;

@@ -3,14 +3,14 @@ package io.balsa.apply;
 import java.util.Arrays;
 
 /**
- * The ids of the timers that expire in one millisecond, in ascending order.
+ * The ids of the timers that expire in the same millisecond, in ascending order.
  *
  * <p>If there are many ids, radix sort is used. {@link Arrays#sort(long[])} is several times slower, and may allocate.
  *
  * <p>Threading: one owner.
  */
 final class DueTimers {
-    /** Up to this count, insertion sort is faster. */
+    /** Up to this number of ids, insertion sort is faster than radix sort. */
     private static final int FEW = 48;
 
     private static final int BYTE_VALUES = 1 << Byte.SIZE;
@@ -29,7 +29,7 @@ final class DueTimers {
         this.batch = batch;
     }
 
-    /** Replaces the ids with those of a bucket. */
+    /** Replaces the ids with the ids of the timers in a bucket of the timing wheel. */
     void fill(final TimerBuckets buckets, final int bucket) {
         count = buckets.count(bucket);
         taken = 0;

@@ -72,7 +72,7 @@ final class EventQueue {
         }
     }
 
-    /** Returns {@code seed} with the events mixed in. */
+    /** Returns a hash of the events, combined with the hash {@code seed}. */
     long hash(final long seed) {
         long hash = StateHash.mix(seed, nextNumber);
         for (long number = firstNumber; number < nextNumber; number++) {

@@ -40,8 +40,8 @@ final class EventSender {
     }
 
     /**
-     * Records that a client wants the events after a number. If the client has asked on several connections, only the request of the newest
-     * connection (the highest id) is kept.
+     * Records that a client wants the events whose numbers are greater than {@code afterNumber}. If the client has asked on several
+     * connections, only the request of the newest connection (the highest id) is kept.
      */
     void ask(final long connectionId, final long correlationId, final long sessionId, final long afterNumber) {
         Request request = requestBySession.get(sessionId);
@@ -76,7 +76,7 @@ final class EventSender {
         return requestBySession.size();
     }
 
-    /** Returns whether no answer waits for space in the egress ring. */
+    /** Returns false if an answer is waiting for space in the egress ring. */
     boolean isReady() {
         return !isBlocked;
     }
@@ -84,7 +84,7 @@ final class EventSender {
     /**
      * Answers the requests whose answer is ready, until the egress ring is full.
      *
-     * @param limit the work limit, which this call restarts
+     * @param limit limits the count and the time of the work; this call resets it
      * @return the number of requests that were checked
      */
     int run(final WorkLimit limit) {

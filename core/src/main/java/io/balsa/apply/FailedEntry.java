@@ -34,7 +34,7 @@ final class FailedEntry {
         return cause instanceof OutOfMemoryError ? NO_MEMORY : WOULD_DIFFER;
     }
 
-    /** Returns the reason why the node stops at a snapshot, and what to do. */
+    /** Returns the reason why the node stops while it loads a snapshot, and what to do. */
     static String adviceOnSnapshot(final Throwable cause) {
         return HALF_REPLACED
                 + (cause instanceof OutOfMemoryError

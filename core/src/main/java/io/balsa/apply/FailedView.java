@@ -4,7 +4,10 @@ import io.balsa.snapshot.SnapshotSink;
 import io.balsa.statemachine.StateSnapshot;
 import java.io.IOException;
 
-/** A placeholder for a view that the state machine could not create. The snapshot then fails in the same way as after a write error. */
+/**
+ * A placeholder for a snapshot view that the state machine could not create. The snapshot then fails in the same way as after a write
+ * error.
+ */
 record FailedView(Exception cause) implements StateSnapshot {
     @Override
     public boolean write(final SnapshotSink sink) throws IOException {

@@ -8,13 +8,13 @@ import org.agrona.concurrent.NanoClock;
 /**
  * Decides at which log indexes a node calls {@link StateMachine#stateHash}. That call may take long and blocks all other work.
  *
- * <p>The possible indexes are numbered from 1. A node uses all of them, or every second one, or every fourth one, and so on. So nodes with
- * different speeds still have indexes in common. A node chooses the smallest step for which the time between two hashes is at least
- * {@link #REST_FACTOR} times the duration of one hash.
+ * <p>The log indexes at which a hash may be taken are evenly spaced. They are called checkpoints here, and are numbered from 1. A node uses
+ * all of them, or every second one, or every fourth one, and so on. So nodes with different speeds still have checkpoints in common. A node
+ * chooses the smallest step for which the time between two hashes is at least {@link #REST_FACTOR} times the duration of one hash.
  *
- * <p>A node also takes a hash when it reaches a step size for the first time, such as at the numbers 1, 2, 4 and 8. So it notices that the
- * state grows, long before one hash takes as long as an election timeout. If two hashes in a row take longer than a limit, the node takes
- * no more hashes.
+ * <p>A node also takes a hash when a checkpoint number is divisible by a higher power of two than all earlier ones, such as 1, 2, 4 and 8.
+ * So it notices a growing state long before one hash takes as long as an election timeout. If two hashes in a row take longer than a limit,
+ * the node takes no more hashes.
  *
  * <p>Threading: the apply thread.
  */
@@ -33,7 +33,7 @@ final class HashPace {
 
     private static final System.Logger LOG = System.getLogger("io.balsa.statemachine");
 
-    /** Element n is the time when the node last reached a number that is a multiple of 2^n. */
+    /** Element n is the time when the node last reached a checkpoint whose number is a multiple of 2^n. */
     private final long[] passedNs = new long[Long.SIZE];
     /** Number of elements of {@code passedNs} that are set. */
     private int passedCount;
@@ -42,7 +42,10 @@ final class HashPace {
     private long limitNs;
     private long startNs;
     private long lastNs;
-    /** The shorter of the last two durations. One call may be slow because of class loading or a garbage collection. */
+    /**
+     * Expected duration of the next hash: the shorter of the last two. This ignores a single call that was slow because of class loading or
+     * a garbage collection.
+     */
     private long expectedNs;
 
     private boolean isReported;
@@ -60,7 +63,7 @@ final class HashPace {
         passedCount = 0;
     }
 
-    /** Returns whether to take the hash at the index with this number. If so, the caller calls {@link #end} afterwards. */
+    /** Returns whether to take the hash at the checkpoint with this number. If so, the caller calls {@link #end} afterwards. */
     boolean tryBegin(final long number) {
         if (limitNs == 0) {
             return false;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *       the client would repeat the request on the next node, until all nodes had stopped.
  *   <li>If {@link #beginSnapshot} throws, there is no snapshot. If the exception stopped the node, it would stop every node at its next
  *       snapshot.
- *   <li>If the problem affects only this node, such as its memory, its disk or its JVM, the exception stops the node.
+ *   <li>An exception does stop the node if its cause is local to this node, such as its memory, its disk or its JVM.
  * </ul>
  *
  * <p>Checked exceptions are handled in the same way. The methods do not declare any, but Kotlin, Groovy and Scala can throw them anyway.
@@ -184,7 +184,7 @@ final class MachineCalls {
         }
     }
 
-    /** Returns the text of a throwable. User code creates this text and may throw again. */
+    /** Returns the text of a throwable. User code creates this text, so this method handles a further exception from that code. */
     static String textOf(final Throwable thrown) {
         try {
             return thrown.toString();
@@ -194,9 +194,9 @@ final class MachineCalls {
     }
 
     /**
-     * Returns whether an exception is caused by a problem of this node alone. Other nodes may then have applied the command. Also checks
-     * the causes, because code often wraps exceptions. An {@link java.io.IOException} does not count, because parsers throw it for invalid
-     * input, which all nodes receive.
+     * Returns whether an exception is caused by a problem of this node alone. In that case, other nodes may have applied the command
+     * successfully. Also checks the causes, because code often wraps exceptions. An {@link java.io.IOException} does not count, because
+     * parsers throw it for invalid input, which all nodes receive.
      */
     private static boolean isFaultOfThisNode(final Exception thrown) {
         Throwable cause = thrown;

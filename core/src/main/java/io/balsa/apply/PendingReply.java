@@ -47,14 +47,15 @@ final class PendingReply {
         responding = on;
     }
 
-    /** Returns whether this node answers the entries that it applies. */
+    /** Returns whether this node sends replies to clients for the entries that it applies. */
     boolean isResponding() {
         return responding;
     }
 
     /**
-     * Sends the reply of a command if this node {@link #isResponding responds}, or stores it if the ring is full. The limit in the log may
-     * allow a response that does not fit into this node's ring. The client is then told that the response is too large.
+     * Sends the reply of a command if this node {@link #isResponding responds}, or stores it if the ring is full. The response size limit
+     * that is stored in the log may allow a response that does not fit into this node's ring. The client is then told that the response is
+     * too large.
      */
     void command(final long session, final long commandSequence, final ResponseStatus result, final int replyLength) {
         if (!responding) {

@@ -45,9 +45,9 @@ final class QueryRunner {
     }
 
     /**
-     * Answers queries that may be executed, until a reply must wait.
+     * Answers queries that may be executed, until a reply must wait for space in the egress ring.
      *
-     * @param limit the work limit, which this call restarts
+     * @param limit limits the count and the time of the work; this call resets it
      * @return the number of answered queries
      */
     int run(final long appliedIndex, final WorkLimit limit) {
@@ -96,7 +96,7 @@ final class QueryRunner {
     /**
      * Answers a query that does not wait in the queue.
      *
-     * @param limit the work limit; it restarts at the first call of this method after each {@link #run}
+     * @param limit limits the count and the time of the work; the first call of this method after each {@link #run} resets it
      * @return false if the query must wait for the next duty cycle, because there is other work or a reply must wait
      */
     boolean answer(

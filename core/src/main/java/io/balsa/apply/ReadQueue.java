@@ -11,8 +11,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * then waits until the state machine has applied all entries that were committed when the query arrived (dissertation, section 6.4).
  *
  * <p>The queue is an off-heap ring of {@link ReadRecord}s, in the order of arrival. Queries of the same duty cycle may have the same read
- * id, and read ids never decrease. The outcome of a query is written into its record, so it needs no further space. Each query leaves the
- * queue exactly once: it is executed or rejected.
+ * id, and read ids never decrease. The outcome of a query (the index to wait for, or a rejection) is written into its record, so it needs
+ * no further space. Each query leaves the queue exactly once: it is executed or rejected.
  *
  * <p>Threading: one producer thread ({@link #offer}, {@link #onReady}, {@link #onRefused}, {@link #refuseBeyond}, {@link #refuseOverdue})
  * and one consumer thread ({@link #next}, the accessors, {@link #remove}), which may be the same. The producer owns {@code tail}. It
@@ -66,7 +66,7 @@ public final class ReadQueue {
 
     /**
      * Returns the minimum capacity for a maximum length of queries. The capacity must be at least twice the length of the longest record. A
-     * record does not wrap around the end of the ring, so it may need padding that is nearly as long as the record.
+     * record does not wrap around the end of the ring, so the padding before a record may be nearly as long as the record itself.
      *
      * @param maxQueryLength maximum length of a query in bytes, from 0 to 2^29 - 48
      */
@@ -175,8 +175,8 @@ public final class ReadQueue {
     }
 
     /**
-     * Rejects all queries that were already pending at the previous call. The caller calls this method at regular intervals, to limit how
-     * long a query waits for its confirmation.
+     * Rejects all queries that were already pending at the previous call of this method. The caller calls this method at regular intervals,
+     * to limit how long a query waits for its confirmation.
      *
      * @return whether a query was rejected
      */
@@ -293,8 +293,8 @@ public final class ReadQueue {
     }
 
     /**
-     * Writes the outcome into all pending records up to a read id. It visits each record once, so the cost does not depend on the number of
-     * outcomes.
+     * Writes the outcome into all pending records up to a read id. It visits each record once, so the total cost does not depend on how
+     * often this method is called.
      */
     private void settle(final long readId, final long outcome) {
         final long end = tail.getPlain();

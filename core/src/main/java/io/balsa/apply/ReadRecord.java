@@ -15,8 +15,8 @@ import org.agrona.BitUtil;
  *
  * <p>Native byte order. A record starts at a multiple of {@link #ALIGNMENT} bytes and does not wrap around the end of the queue. If a
  * record does not fit before the end of the queue, {@link #PADDING} is written in place of its {@code readId}. The reader then continues at
- * the start. Only {@code outcome} changes later, from {@link #PENDING} to an index or to {@link #REFUSED}. An index that is not applied yet
- * may still change to {@link #REFUSED}.
+ * the start. Only {@code outcome} changes later, from {@link #PENDING} to an index or to {@link #REFUSED}. If {@code outcome} is an index
+ * that is not applied yet, it may still change to {@link #REFUSED}.
  *
  * <p>Threading: stateless.
  */
@@ -34,7 +34,7 @@ final class ReadRecord {
     static final int QUERY = 0;
     /** Value of {@code kind}: a request for events. */
     static final int EVENTS = 1;
-    /** Value of {@code kind}: a query that may be executed with an older state. */
+    /** Value of {@code kind}: a local query, which accepts a state that is not up to date. */
     static final int LOCAL_QUERY = 2;
 
     /** Value of {@code readId}: no more records until the end of the queue. */

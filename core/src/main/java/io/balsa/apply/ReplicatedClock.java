@@ -34,10 +34,10 @@ final class ReplicatedClock implements Timers {
     }
 
     /**
-     * Sets the clock to the time in an entry, and expires at most one timer. So even with a million expired timers, the node can answer the
-     * other members between two timers.
+     * Sets the clock to the time in an entry, and expires at most one timer. So even with a million expired timers, the node can handle
+     * messages from other members between two timers.
      *
-     * @return whether the entry is complete; otherwise this method must be called again with the same entry
+     * @return whether all timers that are due have expired; otherwise this method must be called again with the same entry
      */
     boolean onEntry(final LogCursor cursor) {
         PayloadLength.check(cursor, TimeEntryDecoder.BLOCK_LENGTH);
@@ -74,7 +74,7 @@ final class ReplicatedClock implements Timers {
         timers.load(newTimeMs, newTimers);
     }
 
-    /** Returns a time before which no timer expires, see {@link TimerQueue#nextExpiry}. */
+    /** Returns a lower bound for the next expiry of a timer, see {@link TimerQueue#nextExpiry}. */
     long nextExpiryMs() {
         return timers.nextExpiry();
     }

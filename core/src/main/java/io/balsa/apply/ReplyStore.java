@@ -19,8 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *            +---------+-------------------------------------------------+
  * </pre>
  *
- * <p>The id of a reply is the number of its first block. Block 0 is never used, so 0 means no reply. Free blocks are also connected through
- * {@code next}.
+ * <p>The id of a reply is the number of its first block. Block 0 is never used, so the id 0 means "no reply". Free blocks are also
+ * connected through {@code next}.
  *
  * <p>If there are no free blocks, the store allocates a chunk of memory and keeps it for reuse. So the store never becomes smaller. Chunks
  * are small, because the caller waits until a new chunk is filled with zeroes.
@@ -56,7 +56,7 @@ final class ReplyStore {
 
     private long usedBlocks;
 
-    /** Reserves memory at the start. As long as the replies fit into it, the store never waits for the operating system. */
+    /** Reserves memory in advance. As long as the replies fit into it, the store never waits for the operating system. */
     ReplyStore(final long initialBytes) {
         if (initialBytes < 0) {
             throw new IllegalArgumentException("initial reply memory is negative: bytes=" + initialBytes);
@@ -139,7 +139,7 @@ final class ReplyStore {
         }
     }
 
-    /** Returns {@code seed} with the status, length and bytes of a reply mixed in. */
+    /** Returns a hash of the status, length and bytes of a reply, combined with the hash {@code seed}. */
     long hash(final int reply, final long seed) {
         final int length = length(reply);
         long hash = StateHash.mix(StateHash.mix(seed, status(reply)), length);

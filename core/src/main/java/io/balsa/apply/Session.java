@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the apply thread.
  */
 final class Session {
-    /** Neighbours in the order of last use. {@link SessionTable} maintains them. */
+    /** Links of the session table's list of sessions, which is ordered by last use. {@link SessionTable} maintains them. */
     Session older = this;
 
     Session newer = this;
@@ -29,7 +29,7 @@ final class Session {
     private @Nullable String owner;
 
     private long ackedSequence;
-    /** Highest applied sequence number. There are no replies after it. */
+    /** Highest applied sequence number. No reply is stored for a higher sequence number. */
     private long newestSequence;
     /**
      * Ids of the replies. The index is the low bits of the sequence number. The array has at least {@code window} elements, so each
@@ -85,8 +85,8 @@ final class Session {
     }
 
     /**
-     * Returns whether a command is beyond the window. The command must not be acknowledged yet. Uses a subtraction, because an addition
-     * could overflow.
+     * Returns whether a command is beyond the window. Call this only for a command that the client has not acknowledged. Uses a
+     * subtraction, because an addition could overflow.
      */
     boolean isBeyondWindow(final long sequence) {
         return sequence - ackedSequence > window;
@@ -148,7 +148,9 @@ final class Session {
         void onReply(long sequence, int reply);
     }
 
-    /** Returns {@code seed} with the state of this session mixed in, in the order of sequence numbers. */
+    /**
+     * Returns a hash of this session, combined with the hash {@code seed}. The replies are hashed in the order of their sequence numbers.
+     */
     long hash(final long seed, final ReplyStore store) {
         long hash = StateHash.mix(StateHash.mix(StateHash.mix(seed, id), window), ackedSequence);
         if (owner != null) {

@@ -46,8 +46,8 @@ final class SessionCalls implements SessionTable.Listener {
     }
 
     /**
-     * Called after the command version has increased. If the state machine tracks sessions from the new version on, reports all open
-     * sessions to it.
+     * Called after the command version has increased. If this change enables session tracking in the state machine, this method reports all
+     * open sessions to the state machine.
      */
     void onVersion(final int previousVersion, final SessionTable sessions) {
         if (previousVersion < since && version.inForce() >= since) {

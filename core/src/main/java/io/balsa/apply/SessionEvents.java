@@ -91,7 +91,7 @@ final class SessionEvents implements Events {
         return queueBySession.size();
     }
 
-    /** Calls the visitor for each session that has had events, in the order of their last use. */
+    /** Calls the visitor for each session that has had events, in the order in which the sessions were last used. */
     void forEach(final QueueVisitor visitor) {
         sessions.forEach((session, replies) -> {
             final EventQueue queue = queueBySession.get(session.id());

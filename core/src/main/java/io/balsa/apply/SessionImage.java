@@ -31,7 +31,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  *
  * <p>All fields are little endian. Sessions are in the order of eviction, so a loaded table evicts the same sessions as the original one.
- * As in the table, {@code max reply bytes} and the windows limit the size.
+ * The size of the copy has the same limits as the table: {@code max reply bytes} and the windows of the sessions.
  *
  * <p>Threading: created by the apply thread, then used by one other thread. Ownership: this object owns its memory.
  */
@@ -40,7 +40,7 @@ final class SessionImage implements AutoCloseable {
     private static final int HEADER_LENGTH = 16;
     private static final int SESSION_LENGTH = 24;
     private static final int REPLY_LENGTH = 16;
-    /** Length of a memory block. With blocks, a table of any size can be copied. */
+    /** Length of a memory block. The copy uses many blocks, so its size is not limited by the maximum size of one buffer. */
     private static final int BLOCK_LENGTH = 64 * 1024;
 
     private final List<StateMemory> blocks = new ArrayList<>();
@@ -90,7 +90,7 @@ final class SessionImage implements AutoCloseable {
         return scratch;
     }
 
-    /** Adds the first bytes of the temporary buffer. */
+    /** Appends the first {@code length} bytes of the temporary buffer to the copy. */
     void add(final int length) {
         int done = 0;
         while (done < length) {

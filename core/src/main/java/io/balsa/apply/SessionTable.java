@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The state is hashed and written in a fixed order: from the least to the most recently used session, and in each session by sequence
  * number.
  *
- * <p>Memory: each open session needs about 150 bytes, plus 4 bytes for each command of its window. For this purpose, the window is rounded
- * up to a power of two. Replies are in off-heap blocks of {@value ReplyStore#BLOCK_LENGTH} bytes. All replies together use at most
+ * <p>Memory: each open session needs about 150 bytes, plus 4 bytes for each command of its window. In this calculation, the window is
+ * rounded up to a power of two. Replies are in off-heap blocks of {@value ReplyStore#BLOCK_LENGTH} bytes. All replies together use at most
  * {@code maxReplyBytes}. The only exception is a single session whose replies alone need more. Memory is reused but never released, so a
  * table that has reached its full size allocates nothing.
  *
@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class SessionTable {
     /** Maximum window of a session. A larger window in the log is reduced to this one. */
     public static final int MAX_WINDOW = 1 << 16;
-    /** Maximum limit for responses in bytes. A larger limit in the log is reduced to this one. */
+    /** Largest allowed value of the limit for the length of a response, in bytes. A larger limit in the log is reduced to this one. */
     public static final int MAX_RESPONSE_BYTES = 8 << 20;
-    /** Memory for a reply of a few dozen bytes. */
+    /** Number of bytes that the table uses to store a short reply, one of up to a few dozen bytes. */
     public static final int SHORT_REPLY_BYTES = ReplyStore.BLOCK_LENGTH;
 
     /** Is notified when the log opens or ends a session. Loading a snapshot causes no calls. */
@@ -111,8 +111,8 @@ public final class SessionTable {
     /**
      * Sets the limit for responses to commands from now on.
      *
-     * @param bytes the new limit, which is reduced to at most {@link #MAX_RESPONSE_BYTES}. If it is negative, its absolute value replaces
-     *     an existing limit, but does not set a first limit. 0 changes nothing
+     * @param bytes the new limit, which is reduced to at most {@link #MAX_RESPONSE_BYTES}. If it is negative and a limit is already set,
+     *     its absolute value replaces that limit. If it is negative and no limit is set, it is ignored. 0 changes nothing
      */
     void limitResponses(final int bytes) {
         if (bytes > 0) {
@@ -143,7 +143,8 @@ public final class SessionTable {
     }
 
     /**
-     * Decides whether a committed command is applied. Marks its session as the most recently used one and applies its acknowledgement.
+     * Decides whether a committed command is applied. Marks its session as the most recently used one and deletes the replies that the
+     * command acknowledges.
      *
      * @param sequence number of the command in its session, from 1
      * @param ackedSequence the client has received the replies of all commands up to this one

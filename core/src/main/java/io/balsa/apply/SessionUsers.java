@@ -8,7 +8,7 @@ import java.util.function.LongFunction;
  *
  * <p>The entry that opens a session may name an owner. The owner is the user in the client's certificate, or the empty string if the client
  * has no user. Only connections with the same user may use a session that has an owner. Any client may use a session without an owner. The
- * commands of that session have no user.
+ * state machine sees no user for the commands of such a session.
  *
  * <p>Older builds ignore the owner. So owners take effect only after the command version {@link StateMachine#usersSince} has become active.
  *
@@ -36,7 +36,7 @@ public final class SessionUsers {
         return since != StateMachine.NO_USERS;
     }
 
-    /** Returns whether the owner in the entry of a new session takes effect. */
+    /** Returns whether session owners are enabled. If not, the owner in an entry that opens a session is ignored. */
     public boolean areActive() {
         return version.inForce() >= since;
     }

@@ -54,7 +54,8 @@ public final class SnapshotAgent implements Agent {
             throw new IllegalStateException("a snapshot is being written already: offered=" + taken.head());
         }
         busy = true;
-        // With weaker memory ordering, this thread and onClose could each miss what the other one has written.
+        // This must be a volatile write. Otherwise onClose could miss the snapshot while this thread misses the closed
+        // flag, and the snapshot would never be closed.
         offered.set(taken);
         if (closed) {
             closeOffered();
@@ -93,8 +94,8 @@ public final class SnapshotAgent implements Agent {
         } catch (final Exception e) {
             end(underWay, null, e);
         } catch (final OutOfMemoryError | StackOverflowError e) {
-            // The state is unchanged. If the error stopped this node, it would also stop the other nodes when they take
-            // their snapshots.
+            // The state is unchanged. Fail only this snapshot. If the error stopped the node, the other nodes would
+            // also stop at their snapshots.
             end(underWay, null, new IllegalStateException("too little memory to write the snapshot: cause=" + e, e));
         }
         return 1;
@@ -128,7 +129,7 @@ public final class SnapshotAgent implements Agent {
     private void begin(final AppliedSnapshot underWay) throws IOException {
         final SnapshotFile newest = store.latest();
         if (newest != null && newest.head().index() >= underWay.head().index()) {
-            // A newer snapshot was received after this one was started.
+            // A snapshot that is at least as new arrived from the leader meanwhile, so do not write this one.
             end(underWay, newest, null);
         } else {
             writer = store.newWriter(underWay.head());

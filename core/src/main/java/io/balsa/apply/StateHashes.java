@@ -10,10 +10,11 @@ import org.agrona.concurrent.NanoClock;
  * find replicas that differ.
  *
  * <p>The hash is {@link StateMachine#quickHash}. If the state machine has no quick hash, {@link StateMachine#stateHash} is used, but only
- * at the indexes that {@link HashPace} allows. The highest bits of such a hash are set to a fixed value. So it is never compared with a
- * quick hash, which the next build of the state machine may add.
+ * at the indexes that {@link HashPace} allows. The highest bits of a hash from {@code stateHash} are set to a fixed value. So it is never
+ * compared with a quick hash from a node whose newer build of the state machine has one.
  *
- * <p>The agent ends a batch of entries at {@link #nextIndex}, and takes the hash between batches. So hashes add no cost to each entry.
+ * <p>The agent ends a batch of entries at {@link #nextIndex}, and takes the hash between batches. So the loop over the entries needs no
+ * check for hashes.
  *
  * <p>Threading: the thread that runs the {@link ApplyAgent}. Allocates nothing after construction.
  */
@@ -53,7 +54,10 @@ public final class StateHashes {
         pace.limitTime(clock, maxNs);
     }
 
-    /** Returns the newest command version that the state machine can apply. Another build may compute other hashes. */
+    /**
+     * Returns the newest command version that the state machine can apply. A build with a different version may compute different hashes
+     * for the same state.
+     */
     public int commandVersion() {
         return commandVersion;
     }
@@ -73,7 +77,7 @@ public final class StateHashes {
         return NONE;
     }
 
-    /** Returns whether two hashes exist and are of the same kind. */
+    /** Returns whether two hashes exist and are of the same kind: both are quick hashes, or both come from {@code stateHash}. */
     public static boolean areComparable(final long hash, final long other) {
         return hash != NONE && other != NONE && isMarked(hash) == isMarked(other);
     }

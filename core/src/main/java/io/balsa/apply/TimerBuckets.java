@@ -8,9 +8,9 @@ import java.util.BitSet;
 /**
  * The buckets of a timing wheel: a fixed number of unordered sets of timers.
  *
- * <p>A bucket is a linked list of chunks, and a chunk has places for 16 timers. So a bucket is mostly written and read in sequence, and
- * removing a timer only clears a bit. A chunk is reused after its last timer is removed. In the worst case, each timer occupies a whole
- * chunk of 256 bytes.
+ * <p>A bucket is a linked list of chunks, and a chunk has 16 slots for timers, called places. So a bucket is mostly written and read in
+ * sequence, and removing a timer only clears a bit. A chunk is reused after its last timer is removed. In the worst case, each timer
+ * occupies a whole chunk of 256 bytes.
  *
  * <p>Threading: one owner.
  */
@@ -94,7 +94,9 @@ final class TimerBuckets {
         return counts[bucket];
     }
 
-    /** Returns the earliest expiry that was added since the bucket was last empty. That timer may have been removed. */
+    /**
+     * Returns the earliest expiry of all timers that were added since the bucket was last empty, including timers that were removed again.
+     */
     long earliest(final int bucket) {
         return earliest[bucket];
     }
@@ -151,7 +153,7 @@ final class TimerBuckets {
         return sum;
     }
 
-    /** Returns the place in a chunk for the lowest of these bits. */
+    /** Returns the place that the lowest set bit of {@code bits} stands for in a chunk. */
     private static int firstPlace(final int chunk, final int bits) {
         return chunk * PLACES_PER_CHUNK + Integer.numberOfTrailingZeros(bits);
     }

@@ -3,7 +3,7 @@ package io.balsa.apply;
 import java.util.Arrays;
 
 /**
- * A hash table that maps the id of a timer to its place in {@link TimerBuckets}. The elements of its chains are these places.
+ * A hash table that maps the id of a timer to its place in {@link TimerBuckets}. Places whose ids have the same hash are linked in a chain.
  *
  * <p>With a million timers, waiting for memory is the main cost of a timer. So this table differs from Agrona's maps in three ways. It is
  * small, because it stores no ids. It keeps consecutive ids side by side, because ids often come from a counter. And it can
@@ -26,7 +26,7 @@ final class TimerIndex {
     private int[] next = new int[1 << INITIAL_BITS];
 
     private int size;
-    /** Keeps the compiler from removing the reads of {@link #prefetch}. */
+    /** Receives the values that {@link #prefetch} reads. Otherwise the compiler would remove those reads as unused. */
     @SuppressWarnings("UnusedVariable")
     private long prefetched;
 

@@ -38,11 +38,11 @@ final class TimerQueue {
     private final int[] newPlaces = new int[BATCH];
     private int newCount;
     private final int[] cascading = new int[BATCH];
-    /** The ids of the bucket for {@link #now}. Some of these timers may have been moved or removed since. */
+    /** The ids of the bucket for {@link #now}. Some of these timers may have been moved or removed after the ids were copied. */
     private final DueTimers due = new DueTimers(index, BATCH);
-    /** No timer has an earlier expiry. */
+    /** Current time of the wheel. No timer expires before this time. */
     private long now;
-    /** Time of the last early cascade. */
+    /** Time of the wheel when {@code cascadeEarly} last moved timers to lower levels. */
     private long cascadedAt;
 
     private long nextExpiry = Timers.NOT_SCHEDULED;
@@ -54,8 +54,8 @@ final class TimerQueue {
     }
 
     /**
-     * Returns a time before which no timer expires, or {@link Timers#NOT_SCHEDULED} if there is no timer. It is the earliest expiry, unless
-     * a timer was moved or removed. After {@link #tryExpire} has returned false, it is later than the time of that call.
+     * Returns a lower bound for the next expiry of a timer, or {@link Timers#NOT_SCHEDULED} if there is no timer. It is the earliest
+     * expiry, unless a timer was moved or removed. After {@link #tryExpire} has returned false, it is later than the time of that call.
      */
     long nextExpiry() {
         return nextExpiry;
@@ -98,7 +98,7 @@ final class TimerQueue {
     /**
      * Removes the first timer if it has expired. {@link #expiredId} and {@link #expiredAt} then describe it.
      *
-     * @param time never earlier than in the last call
+     * @param time the current time; not earlier than in the previous call
      * @return false if no timer has expired at this time
      */
     boolean tryExpire(final long time) {
@@ -204,7 +204,7 @@ final class TimerQueue {
         return first;
     }
 
-    /** Cascades a share of the next bucket of each level, so that the bucket is empty when its time begins. */
+    /** Moves some timers of the next bucket of each level to lower levels, so that the bucket is empty when the wheel reaches it. */
     private void cascadeEarly() {
         if (now == cascadedAt) {
             return;
@@ -238,7 +238,7 @@ final class TimerQueue {
         return bucketAt(level, tick(level, expiry));
     }
 
-    /** Returns the time in units of the buckets of a level. */
+    /** Returns the time divided by the time span that one bucket of the level covers. */
     private static long tick(final int level, final long time) {
         return time >> (level * LEVEL_BITS);
     }

@@ -5,8 +5,8 @@ import org.agrona.concurrent.NanoClock;
 
 /**
  * Limits the work of the apply thread in one duty cycle: both the number of items and the time spent. An item is an entry, a query or an
- * answer with events. Between two cycles, the node answers the other members. Without the time limit, a leader with slow commands would
- * lose its leadership again and again.
+ * answer with events. The node handles messages from other members only between two cycles. Without the time limit, a leader with slow
+ * commands would lose its leadership again and again.
  *
  * <p>Threading: the apply thread.
  */
@@ -45,7 +45,7 @@ final class WorkLimit {
         return count < maxCount && (count == 0 || !isLookDue() || clock.nanoTime() - startNs < maxNs);
     }
 
-    /** Returns whether to read the clock: after 1, 2, 4 and 8 entries, and then after each 8. */
+    /** Returns whether to read the clock: after 1, 2, 4 and 8 entries, and then after every 8 entries. */
     private boolean isLookDue() {
         return count % MOST_PER_LOOK == 0 || BitUtil.isPowerOfTwo(count);
     }

@@ -28,8 +28,9 @@
  * <ul>
  *   <li>Each command contains the sequence number up to which the client has received all replies. The replicas delete these replies. If
  *       one of these commands arrives again, it is rejected as {@code REPLY_EVICTED} and never applied.
- *   <li>A session has a window: a fixed count of sequence numbers after that number. Commands in the window may be in the log in any order.
- *       Their order can change when a client sends them again. Commands beyond the window are rejected as {@code WINDOW_EXCEEDED}.
+ *   <li>A session has a window: a fixed count of sequence numbers after the last acknowledged one. Commands in the window may be in the log
+ *       in any order. Their order can change when a client sends them again. Commands beyond the window are rejected as
+ *       {@code WINDOW_EXCEEDED}.
  *   <li>The number of sessions and the bytes of replies are limited. If a limit is exceeded, the least recently used session is evicted.
  *       Its later commands are rejected as {@code SESSION_UNKNOWN}. Its client then cannot know whether the commands without a reply were
  *       applied.
@@ -42,12 +43,12 @@
  * like the other limits. A response may be too long for the buffers of one node. That node still stores the response, but answers
  * {@code RESPONSE_TOO_LARGE}.
  *
- * <p>Members of the first release ignore the limit in the log and use {@code max.response.bytes}. So the age of the log decides when the
- * limit in the log takes effect:
+ * <p>Members of the first release ignore the limit in the log and use {@code max.response.bytes}. So the release that created the log
+ * decides when the limit in the log takes effect:
  *
  * <ul>
- *   <li>If the first entry of the log has an {@link io.balsa.log.LogOrigin origin}, a later release has created the log. The limit is then
- *       valid from that entry on.
+ *   <li>If the first entry of the log has an {@link io.balsa.log.LogOrigin origin}, a release after the first one has created the log. The
+ *       limit is then valid from that entry on.
  *   <li>In an older log, the leader first waits until all members are connected and support the limit. The limit takes effect with the next
  *       session that is opened. Until then, {@code max.response.bytes} must be the same on all nodes and must not change.
  * </ul>
@@ -81,9 +82,10 @@
  *
  * <p>The leader appends a time entry before commands, but at most once per duty cycle and at most once per millisecond. It also appends a
  * time entry when a timer is due ({@code io.balsa.node.LeaderClock}). An entry with an earlier time than the current one has no effect. The
- * node processes expired timers one by one, like commands. So it still answers the other members while many timers expire.
+ * node processes expired timers one by one, like commands. So it still handles messages from other members while many timers expire.
  *
- * <p>Clock and timers are in the snapshots, before the sessions. Without a {@code TimedStateMachine}, log and snapshots contain neither.
+ * <p>Clock and timers are in the snapshots, before the sessions. Without a {@code TimedStateMachine}, the log and the snapshots contain no
+ * time and no timers.
  *
  * <h2>Sessions</h2>
  *
@@ -121,7 +123,8 @@
  * the consensus core either reports the index that must be applied first, or rejects the query. {@code ReadQueue} holds the query until
  * then. Each query gets exactly one response, which may be {@code NOT_LEADER}.
  *
- * <p>A query with another {@link io.balsa.client.ReadMode} does not wait in the queue if the current state is fresh enough for it.
+ * <p>A query with a {@link io.balsa.client.ReadMode} other than the default does not wait in the queue if the current state is fresh enough
+ * for it.
  *
  * <h2>Snapshots (Raft paper, section 7)</h2>
  *

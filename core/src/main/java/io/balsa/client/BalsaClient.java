@@ -105,7 +105,7 @@ public final class BalsaClient implements AutoCloseable {
      * @throws CommandTooLargeException if the command exceeds the cluster's limit
      * @throws LeaderDiskFullException if the leader has no room for the command: it was not applied
      * @throws ResponseLostException if the command was applied, but its response is no longer available
-     * @throws RequestRejectedException if the state machine rejected the command; the message has the reason
+     * @throws RequestRejectedException if the state machine rejected the command; the message contains the reason
      * @throws ClientException if the state machine threw another exception
      */
     public byte[] command(final byte[] command) {
@@ -140,7 +140,8 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     /**
-     * Like {@link #command}, but does not wait for the answer. The future completes with the response or with one of the exceptions.
+     * Like {@link #command}, but does not wait for the answer. The future completes with the response or with an exception that
+     * {@code command} would throw.
      *
      * <p>If the queue is full, the call still waits for room. Code chained to the future runs on the client's thread and must not block.
      * That code may send more requests, because this method never waits if it is called on the client's thread. It also never waits if it
@@ -163,8 +164,8 @@ public final class BalsaClient implements AutoCloseable {
     /**
      * Like {@link #commandAsync}, for callers that must neither allocate nor wait. The client calls the handler when it has the result.
      *
-     * <p>Allocates nothing for short commands, by default up to 4 KiB. The limit is
-     * {@link ClientConfig.Builder#retainedBytes retainedBytes} divided by {@link ClientConfig.Builder#maxOutstanding maxOutstanding}.
+     * <p>Allocates nothing for short commands, by default up to 4 KiB. This length limit is {@link ClientConfig.Builder#retainedBytes
+     * retainedBytes} divided by {@link ClientConfig.Builder#maxOutstanding maxOutstanding}.
      *
      * @param buffer contains the command; borrowed for the call
      * @param id chosen by the caller; the handler receives this id in its {@code sequence} parameter
@@ -209,8 +210,8 @@ public final class BalsaClient implements AutoCloseable {
 
     /**
      * Closes the session and fails outstanding requests. Commands that were already sent fail with an
-     * {@link IndeterminateOutcomeException}. The method waits until this is done. But it returns at once if it is called from code that is
-     * chained to a future. The client's thread then closes the session in its next step.
+     * {@link IndeterminateOutcomeException}. The method waits until the client is closed. But it returns at once if it is called from code
+     * that is chained to a future. The client's thread then closes the session in its next step.
      */
     @Override
     public void close() {

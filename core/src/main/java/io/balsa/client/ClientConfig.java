@@ -113,8 +113,8 @@ public final class ClientConfig {
     }
 
     /**
-     * Returns the nodes that get local queries, which need no leader. These are the first of the following that exist: the nodes chosen for
-     * queries, the nodes of this process, all members.
+     * Returns the nodes that get local queries, which need no leader. These are the nodes chosen for queries, if there are any. Otherwise
+     * they are the nodes of this process, or else all members.
      */
     List<MemberAddress> nearestNodes() {
         if (readers.isEmpty() && localPorts.length > 0) {
@@ -179,7 +179,7 @@ public final class ClientConfig {
         return connectionBufferBytes;
     }
 
-    /** Returns the sockets of the client. */
+    /** Returns the provider that creates the client's sockets, with TLS if it is enabled. */
     SelectorProvider sockets() {
         return tls.over(SelectorProvider.provider());
     }
@@ -294,7 +294,7 @@ public final class ClientConfig {
             return this;
         }
 
-        /** Sets the timeout of a request, including any change of the leader. Default: 10 s. */
+        /** Sets the timeout of a request, including the time spent waiting for a new leader. Default: 10 s. */
         public Builder requestTimeout(final Duration timeout) {
             requestTimeout = timeout;
             return this;

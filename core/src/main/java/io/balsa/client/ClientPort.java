@@ -61,7 +61,7 @@ public interface ClientPort extends AutoCloseable {
      * @param isMember returns whether a node is in the current membership; borrowed for the call
      */
     default void setMembers(final Map<Integer, String> addresses, final IntPredicate isMember) {
-        // Optional: if a port ignores this call, all members must be in the settings.
+        // A port may ignore this call. Its settings must then contain the addresses of all members.
     }
 
     /** Returns the counters of the port. */

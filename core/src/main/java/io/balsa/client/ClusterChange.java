@@ -30,7 +30,7 @@ public final class ClusterChange {
      * @throws IndeterminateOutcomeException if the change may or may not take effect, for example if an answer was lost and the retry is
      *     rejected
      * @throws ConnectionRefusedException if a node rejects this client, for example because it belongs to another cluster
-     * @throws ClientException if the leader rejected the change; the message has the reason. The voters are unchanged, but a rejected
+     * @throws ClientException if the leader rejected the change; the message contains the reason. The voters are unchanged, but a rejected
      *     new voter may stay a learner
      */
     public static String send(final ClientConfig config, final ClusterOperation operation, final int nodeId) {
@@ -42,7 +42,7 @@ public final class ClusterChange {
 
     /**
      * Adds a new node as a learner, before that node is started. Start the node with the returned settings, its own data directory, and its
-     * address in {@code advertise}. Keep the settings for later starts. No other node needs new settings or a restart.
+     * address in {@code advertise}. Use the same settings whenever the node restarts. No other node needs new settings or a restart.
      *
      * <p>If the leader changes or the connection breaks, the request may add a second learner by mistake. No node runs with the id of that
      * learner, so remove it.

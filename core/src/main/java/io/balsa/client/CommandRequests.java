@@ -20,7 +20,10 @@ final class CommandRequests {
     private static final long NO_SESSION = 0;
     /** Time between two requests for a session if the disk of the leader is full. */
     private static final long ASK_AGAIN_NS = 100_000_000L;
-    /** Time after which the client repeats an unanswered request for a session. In this time, a leader notices if it cannot commit. */
+    /**
+     * Time after which the client repeats an unanswered request for a session. This is long enough for a leader to notice that it cannot
+     * commit.
+     */
     private static final long REPEAT_NS = 10_000_000_000L;
 
     private static final UnsafeBuffer NOTHING = new UnsafeBuffer(new byte[0]);
@@ -39,7 +42,10 @@ final class CommandRequests {
     private long sessionOrigin;
 
     private int window;
-    /** Sequence of the last command of earlier sessions. Within the current session, the command after it has the sequence 1. */
+    /**
+     * Sequence of the last command of earlier sessions. The client subtracts it from each sequence that it sends, so every session starts
+     * at 1.
+     */
     private long sessionBase;
     /** Sequence of the newest abandoned command. The client no longer sends an abandoned command, but a node may still apply it. */
     private long lastAbandoned;
@@ -133,9 +139,9 @@ final class CommandRequests {
     }
 
     /**
-     * Returns how many commands may be sent and unanswered. A command that follows an abandoned one is held back until it is the oldest
-     * unanswered command. Only then does its acknowledged sequence include the abandoned command. This prevents a node from applying the
-     * abandoned command later.
+     * Returns how many commands may be sent and unanswered. A command that follows an abandoned command waits until all earlier commands
+     * have a result. Only then can its frame tell the nodes that the abandoned command is finished (the acknowledged sequence). After that,
+     * no node applies the abandoned command.
      */
     private int mostSent() {
         return requests.oldest() < lastAbandoned ? requests.leadingCount() : Integer.MAX_VALUE;
@@ -143,8 +149,8 @@ final class CommandRequests {
 
     /**
      * Fails a command if its session is lost, if it is too large for a new leader, or if its deadline has passed. Requests a session if
-     * there is none. Call this after reading the answers of the leader. If the user has not polled for a long time, a new session may
-     * already be among these answers.
+     * there is none. Call this after reading the answers of the leader. Otherwise, after a long time without a poll, it could request a
+     * session although an unread answer already opens one.
      */
     void poll(final long currentNs) {
         nowNs = currentNs;
@@ -170,8 +176,8 @@ final class CommandRequests {
         nowNs = currentNs;
         if (unsentBytes() > 0) {
             if (requests.isOldestNext()) {
-                // The client may have abandoned an earlier command after this one was encoded. The new acknowledged
-                // sequence prevents a node from applying that command later.
+                // The client may have abandoned an earlier command after this one was encoded. So update the
+                // acknowledged sequence in the frame. This prevents a node from applying the abandoned command later.
                 final long ackedSequence = requests.oldest() - 1 - sessionBase;
                 requests.putLong(requests.oldest(), CommandFrame.ACKED_SEQUENCE_OFFSET, ackedSequence);
             }
@@ -275,7 +281,8 @@ final class CommandRequests {
             case LEADER_LOST -> leader.onNotLeader(nowNs);
             case SESSION_UNKNOWN -> onSessionLost(sequence);
             case TOO_LARGE, WINDOW_EXCEEDED, DISK_FULL -> {
-                // Do not send the command again: a node of an older release may already have accepted a later one.
+                // Do not send the command again: a node of an older release may already have accepted a later command,
+                // so the two would be applied out of order.
                 requests.onRefused(sequence);
                 giveUp(sequence, status);
             }

@@ -49,12 +49,12 @@ public final class EgressRing {
     private final Reader reader = new Reader();
 
     /**
-     * The upper 32 bits count the changes. The lower 32 bits hold the id of the leader and a flag. The flag is the lowest bit, and is set
-     * if this node is the leader.
+     * The upper 32 bits count the changes of the leader. The lower 32 bits hold the id of the leader and a flag. The flag is the lowest
+     * bit, and is set if this node is the leader.
      */
     private volatile long leader;
 
-    /** Owned by the polling thread: the last change that it delivered. */
+    /** Owned by the polling thread: the value of {@code leader} that it delivered last. */
     private long polledLeader;
 
     /**

@@ -23,7 +23,7 @@ public interface EventHandler {
      * exceed {@code max.response.bytes} of the node.
      *
      * @param firstNumber number of the first lost event
-     * @param lastNumber number of the last one
+     * @param lastNumber number of the last lost event
      */
     void onEventsMissed(long firstNumber, long lastNumber);
 

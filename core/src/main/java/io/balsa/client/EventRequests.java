@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner.
  */
 final class EventRequests {
-    /** Requests for events count up from this id. Queries use the positive ids, and requests for a session count down from -1. */
+    /**
+     * The correlation ids of requests for events count up from this value. Queries use the positive ids, and requests for a session count
+     * down from -1.
+     */
     private static final long FIRST_CORRELATION_ID = Long.MIN_VALUE;
 
     private static final long NO_SESSION = 0;
@@ -92,8 +95,8 @@ final class EventRequests {
         if (status == ResponseStatus.OK) {
             deliver(handler, buffer, offset + header.blockLength(), offset + length);
         } else if (status == ResponseStatus.SESSION_UNKNOWN) {
-            // The next command opens a new session. If the client opened one now, idle clients could evict each other
-            // forever.
+            // The next command opens a new session. Do not open one now: each new session can evict another, so idle
+            // clients could evict each other's sessions forever.
             hasEnded = true;
             handler.onSessionLost();
         } else {
@@ -102,7 +105,10 @@ final class EventRequests {
         return true;
     }
 
-    /** Passes the events to the handler. If the handler throws an exception, the client asks again for the events after the current one. */
+    /**
+     * Passes the events to the handler. If the handler throws an exception, the client asks again for the events after the one that caused
+     * the exception.
+     */
     private void deliver(final EventHandler target, final DirectBuffer buffer, final int offset, final int end) {
         final long coveredNumber = EventBatch.lastNumber(buffer, offset);
         int position = offset + EventBatch.HEADER_LENGTH;

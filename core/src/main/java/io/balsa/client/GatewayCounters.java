@@ -32,7 +32,9 @@ public final class GatewayCounters {
         return accepted.get();
     }
 
-    /** Returns the number of rejected connections: other cluster, other version or too many clients. */
+    /**
+     * Returns the number of rejected connections: the client expected another cluster or protocol version, or there were too many clients.
+     */
     public long refused() {
         return refused.get();
     }

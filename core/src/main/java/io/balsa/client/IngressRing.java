@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   RELAXED_QUERY   | connectionId | correlationId | maxAgeNs | query ... |
  * </pre>
  *
- * <p>A request is copied only once, into the ring. The bytes after the ids are exactly the payload of the log entry.
+ * <p>A request is copied only once, into the ring. For a command or a session request, the bytes after the ids shown above are exactly the
+ * payload of the log entry.
  *
  * <p>Threading: any number of threads offer, one polls. Ownership: offered buffers are borrowed for the call.
  */
@@ -135,7 +136,7 @@ public final class IngressRing {
      * Adds a query that may be answered without messages to other nodes.
      *
      * @param buffer contains the maximum age of the state in nanoseconds, as a little-endian long, and then the query
-     * @param length length of both in bytes
+     * @param length total length of the age and the query, in bytes
      * @return false if the ring is full
      */
     public boolean offerRelaxedQuery(

@@ -36,7 +36,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
     }
 
     /**
-     * Maximum number of requests that may be lost without an answer. If more are lost, the cause is probably not a series of failed
+     * Maximum number of attempts that may be lost without an answer. If more are lost, the cause is probably not a series of failed
      * leaders. More likely, the leader closes the connection because it does not know this kind of request.
      */
     private static final int MOST_IN_DOUBT = 3;
@@ -54,7 +54,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
     private final long deadlineNs;
     private @Nullable T answer;
     private String lastRefusal = "none";
-    /** Number of requests that were sent and may have been carried out. */
+    /** Number of times that the request was sent and may have taken effect. */
     private int inDoubt;
 
     private long nowNs;

@@ -23,8 +23,8 @@ final class LeaderSearch {
     private static final long MAX_PAUSE_NS = 50_000_000L;
 
     /**
-     * Number of timeouts after which the connect timeout doubles. One frozen leader can cause two timeouts. These must not slow down the
-     * search for the next leader.
+     * Number of timeouts after which the connect timeout doubles. It is more than two, because a single leader that hangs can cause two
+     * timeouts. They must not slow down the search for the next leader.
      */
     private static final int LATE_PER_DOUBLING = 3;
 
@@ -56,7 +56,7 @@ final class LeaderSearch {
     }
 
     /**
-     * Records which node the current node reports as the leader.
+     * Records a hint: the leader's address, as reported by the node that the client is connected to.
      *
      * @return whether to connect to it at once; if false, the client waits for a new hint from the current node, or tries another member
      */
@@ -86,7 +86,10 @@ final class LeaderSearch {
         lateCount = 0;
     }
 
-    /** Returns the time limit for the next attempt. It grows while attempts time out, because the nodes may be far away or busy. */
+    /**
+     * Returns the time limit for the next connection attempt. It grows if attempts keep timing out, because the nodes may be far away or
+     * busy.
+     */
     long connectTimeoutNs(final long firstNs) {
         final int doublings = lateCount / LATE_PER_DOUBLING;
         return firstNs > (Long.MAX_VALUE >> MOST_DOUBLINGS) ? firstNs : firstNs << doublings;

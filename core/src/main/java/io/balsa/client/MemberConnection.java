@@ -199,7 +199,7 @@ final class MemberConnection implements AutoCloseable {
         return phase == Phase.UP;
     }
 
-    /** Returns when {@link #poll} must be called even if no message arrives. */
+    /** Returns the time at which {@link #poll} must be called even if no message arrives. */
     long nextDeadlineNs() {
         return phase == Phase.UP ? silence.dueNs() : phaseEndsNs;
     }
@@ -223,7 +223,7 @@ final class MemberConnection implements AutoCloseable {
         return nodeId;
     }
 
-    /** Returns the origin of the node's log, 0 if unknown. Nodes of the first release do not report it. */
+    /** Returns the origin (a random id) of the node's log, 0 if unknown. Nodes of the first release do not report it. */
     long logOrigin() {
         return logOrigin;
     }
@@ -328,8 +328,8 @@ final class MemberConnection implements AutoCloseable {
     }
 
     /**
-     * Passes an answer to the listener. Only the first answer ends the search for the leader. The handshake is not enough, because the node
-     * may still disconnect after it.
+     * Passes an answer to the listener. The search for the leader ends with the first answer to a request, not with the handshake. The node
+     * may still disconnect after the handshake.
      */
     private boolean onAnswer(
             final MessageHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length) {

@@ -21,7 +21,7 @@ final class MemberList {
         return of(text(welcome, end));
     }
 
-    /** Returns the list as a text, which is empty for a node of an older release. */
+    /** Returns the member addresses in a welcome message as text. The text is empty for a node of an older release. */
     static String text(final ClientWelcomeDecoder welcome, final int end) {
         final int textOffset = welcome.limit() + ClientWelcomeDecoder.memberAddressesHeaderLength();
         final boolean hasList = textOffset < end && textOffset + welcome.memberAddressesLength() <= end;

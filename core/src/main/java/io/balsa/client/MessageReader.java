@@ -49,7 +49,7 @@ final class MessageReader {
      * @throws IOException if the bytes are damaged, or a message is invalid
      */
     void read() throws IOException {
-        // The buffer may still contain frames from an earlier call, if the user's code threw an exception then.
+        // If the user's code threw an exception in an earlier call, the buffer may still contain frames from that call.
         int length = received.next();
         while (length > 0) {
             final int offset = received.offset();

@@ -127,7 +127,7 @@ final class NodeConnection implements AutoCloseable {
         return isPeerMessage ? WrongPort.FOR_NODES : null;
     }
 
-    /** Writes as much as the link accepts. */
+    /** Writes as many bytes as the socket or the in-memory pipe accepts. */
     void flush() throws IOException {
         sendBuffer.flush(link());
     }
@@ -150,7 +150,7 @@ final class NodeConnection implements AutoCloseable {
         return sendBuffer;
     }
 
-    /** Closes the link if there is one, and clears the buffers. */
+    /** Closes the socket or the in-memory pipe if there is one, and clears the buffers. */
     @Override
     public void close() {
         CloseHelper.quietClose(link);

@@ -13,7 +13,7 @@ import java.util.Set;
  * <p>Threading: one owner.
  */
 final class NodeProblems {
-    /** The last problem with each node since a suitable node was found. */
+    /** The last problem with each node since the client last found a node that serves it. */
     private final Map<MemberAddress, String> byNode = new LinkedHashMap<>();
 
     private final Set<MemberAddress> wrongPorts = new HashSet<>();
@@ -25,7 +25,7 @@ final class NodeProblems {
         wrongPorts.remove(node);
     }
 
-    /** Called when a suitable node was found. */
+    /** Called when the client has found a node that serves it. */
     void onFound() {
         byNode.clear();
         wrongPorts.clear();
@@ -46,7 +46,7 @@ final class NodeProblems {
         return last;
     }
 
-    /** Returns the last problem with each node since a suitable node was found. */
+    /** Returns the last problem with each node since the client last found a node that serves it. */
     @Override
     public String toString() {
         return byNode.isEmpty() ? "none" : String.join("; ", byNode.values());

@@ -79,7 +79,7 @@ final class OutstandingRequests {
         carriers = new SendBuffer[slots];
     }
 
-    /** Returns the memory for claimed frames. */
+    /** Returns the buffer that contains the frames of the requests. */
     MutableDirectBuffer buffer() {
         return buffer;
     }
@@ -137,7 +137,7 @@ final class OutstandingRequests {
         return offset(slot(sequence));
     }
 
-    /** Sets the length of a frame that its owner has made shorter. */
+    /** Sets the new length of a frame after the caller has shortened the frame. */
     void shorten(final long sequence, final int frameLength) {
         lengths[slot(sequence)] = frameLength;
     }

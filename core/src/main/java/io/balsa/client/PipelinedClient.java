@@ -27,7 +27,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * applied in the order of their sequences.
  *
  * <p>Each request has a deadline. A request fails if its deadline passes, or if the cluster has evicted the session. If the command was
- * certainly not applied, the handler gets a status that says so. Otherwise it gets {@link ResponseStatus#OUTCOME_UNKNOWN}.
+ * certainly not applied, the status that the handler gets means "not applied". Otherwise it gets {@link ResponseStatus#OUTCOME_UNKNOWN}.
  *
  * <p>Threading: one thread, except {@link #wakeup}. Ownership: offered buffers are borrowed for the call and copied.
  */
@@ -109,10 +109,10 @@ public final class PipelinedClient implements AutoCloseable {
     }
 
     /**
-     * Accepts a command. The next poll sends it; if many bytes are waiting, it is sent at once.
+     * Accepts a command. The next poll sends the request; if many bytes are waiting, it is sent at once.
      *
      * @param length length in bytes, 0 to the cluster's limit
-     * @return its sequence, from 1 on, or {@link #NOT_CONNECTED} or {@link #WINDOW_FULL}
+     * @return the request's sequence number, from 1 on, or {@link #NOT_CONNECTED} or {@link #WINDOW_FULL}
      * @throws CommandTooLargeException if the command exceeds the cluster's limit
      * @throws OutOfMemoryError if there is no memory for a long command; it was not accepted
      */
@@ -121,11 +121,12 @@ public final class PipelinedClient implements AutoCloseable {
     }
 
     /**
-     * Accepts a linearizable query for the leader, or for a node of {@link ClientConfig.Builder#readFrom}. The next poll sends it; if many
-     * bytes are waiting, it is sent at once.
+     * Accepts a linearizable query for the leader, or for a node of {@link ClientConfig.Builder#readFrom}. The next poll sends the request;
+     * if many bytes are waiting, it is sent at once.
      *
      * @param length length in bytes, 0 to the cluster's limit
-     * @return its sequence, from 1 on, or {@link #NOT_CONNECTED} or {@link #WINDOW_FULL}; queries and commands are numbered separately
+     * @return the request's sequence number, from 1 on, or {@link #NOT_CONNECTED} or {@link #WINDOW_FULL}; queries and commands are
+     *     numbered separately
      * @throws CommandTooLargeException if the query exceeds the cluster's limit
      * @throws OutOfMemoryError if there is no memory for a long query; it was not accepted
      */
@@ -161,7 +162,7 @@ public final class PipelinedClient implements AutoCloseable {
     }
 
     /**
-     * Like {@link #poll()}, but waits for the next event. It does not wait while the thread is interrupted.
+     * Like {@link #poll()}, but waits for network activity, a deadline or a wakeup. It does not wait while the thread is interrupted.
      *
      * @param timeoutNs longest wait in nanoseconds, at least 0; rounded up to whole milliseconds
      * @return number of requests whose result was reported
@@ -308,8 +309,8 @@ public final class PipelinedClient implements AutoCloseable {
             try {
                 flush();
             } catch (final OutOfMemoryError e) {
-                // The request was accepted. If the caller got the error, it would send the request a second time. The
-                // next poll tries again.
+                // The request was accepted. Do not throw the error, or the caller would offer the request a second
+                // time. The next poll tries to send it again.
             }
         }
         return sequence;

@@ -101,7 +101,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         if (length > way.maxCommandBytes()) {
             throw new CommandTooLargeException(length, way.maxCommandBytes());
         }
-        // The first release knows only linearizable queries. So such a node gets every query as a linearizable one,
+        // A node of the first release knows only linearizable queries. So it gets every query as a linearizable one,
         // whose answer is always fresh enough.
         final boolean isPlain = mode == ReadMode.LINEARIZABLE || way.isFirstRelease();
         final int frameLength =
@@ -142,7 +142,10 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         }
     }
 
-    /** Sends as many waiting queries as possible. On the leader's connection, also sends everything else that waits there. */
+    /**
+     * Sends as many waiting queries as possible. On the leader's connection, also sends the other messages in the send buffer, such as
+     * commands.
+     */
     void flush(final long currentNs) {
         nowNs = currentNs;
         final MemberConnection way = way();
@@ -191,7 +194,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
 
     @Override
     public void onFound() {
-        // The new node gets the queries that were not sent yet. The leader answers the queries that it already
+        // The chosen node gets the queries that were not sent yet. The leader answers the queries that it already
         // received.
         isWayNew = true;
     }
@@ -273,7 +276,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Adapts a query to this node. The query was encoded for another node, which may have other limits or run another release.
+     * Adapts a query to the node that will receive it. The query was encoded for another node, which may have other limits or run another
+     * release.
      *
      * @return why the query cannot be sent to this node, or null if it can
      */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Sends each query to a node that can answer it in its {@link ReadMode}. Most modes need the leader, or a node that can reach the leader.
  *
  * <p>Local queries go to the nearest node and need no leader, so they must never wait for other queries. They have their own connection,
- * memory and sequence numbers. These are created with the first local query.
+ * memory and sequence numbers. The client creates these resources at the first local query.
  *
  * <p>Threading: one owner.
  */
@@ -69,7 +69,7 @@ final class QueryRoutes implements AutoCloseable {
         return current.size() + (local == null ? 0 : local.size());
     }
 
-    /** Returns the number of unsent bytes of the connection that has the most. */
+    /** Returns the largest number of unsent bytes on any one connection. */
     int unsentBytes() {
         return Math.max(current.unsentBytes(), local == null ? 0 : local.unsentBytes());
     }

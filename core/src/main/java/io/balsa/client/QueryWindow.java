@@ -6,15 +6,15 @@ package io.balsa.client;
  * <p>A node can answer faster than a client reads, and it disconnects a client that has too many unread answers. If the client then sent
  * all its queries again, the node would disconnect it again, and most answers would be lost each time.
  *
- * <p>A long answer shrinks the window at once. Each shorter answer widens the window by one query, so the window doubles in each round
- * trip.
+ * <p>A long answer shrinks the window at once. After that, each short answer widens the window by one query, so the window doubles in each
+ * round trip.
  *
  * <p>Threading: one owner.
  */
 final class QueryWindow {
     /**
-     * Limit for the bytes of all expected answers: a quarter of the node's buffer space for one client. With long answers, the node can
-     * fill only half of each buffer.
+     * Limit for the bytes of all expected answers: a quarter of the node's buffer space for one client. The margin is needed because the
+     * node may use only half of each buffer if answers are long.
      */
     private static final int ANSWER_BYTES = 4 << 20;
 

@@ -28,9 +28,9 @@ public final class ReadMode {
     public static final ReadMode LINEARIZABLE = new ReadMode(-2);
 
     /**
-     * Linearizable as long as the clocks of the members run at the right speed. The leader answers without asking the others. This is safe
-     * because a member grants no vote for some time after each message from the leader. This time is the lease. Without a valid lease, or
-     * on another node, the query is answered like a {@link #LINEARIZABLE} one.
+     * Linearizable as long as the clocks of the members run at the right speed. The leader answers without asking the other members. This
+     * is safe because a member grants no vote for some time after each message from the leader. This time is the lease. Without a valid
+     * lease, or on another node, the query is answered like a {@link #LINEARIZABLE} one.
      *
      * <p>The speeds of the monotonic clocks must differ by less than 1 %. The clocks must keep running while a process is paused. If a
      * virtual machine is suspended or moved, its clock may stop. The answer may then be stale. {@code tick.ms} and {@code election.ticks}
@@ -51,10 +51,10 @@ public final class ReadMode {
     }
 
     /**
-     * Like {@link #LOCAL}, but with a limit. The state is at most {@code maxAge} old when the node executes the query. That is, the state
-     * contains every command that was answered more than {@code maxAge} earlier. If the node is not sure of this, it asks the leader first.
-     * If that is not possible, the client sends the query directly to the leader. Without a leader, the result is
-     * {@link ResponseStatus#TOO_OLD}.
+     * Like {@link #LOCAL}, but with a limit for the age of the state. The state is at most {@code maxAge} old when the node executes the
+     * query. That is, the state contains every command that was answered more than {@code maxAge} earlier. If the node cannot guarantee
+     * this age, it asks the leader first. If the node cannot reach the leader, the client sends the query directly to the leader. Without a
+     * leader, the result is {@link ResponseStatus#TOO_OLD}.
      *
      * @param maxAge maximum age, from 1 ms to 1 day, rounded down to milliseconds; create the object once and reuse it
      * @throws IllegalArgumentException if it is out of range

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread at a time; {@link RequestQueue} hands the request over.
  */
 abstract class Request {
-    /** The next request in the {@link RequestQueue}, which owns this field. */
+    /** The next request in the {@link RequestQueue}. Only the queue uses this field. */
     @Nullable
     Request next;
 
-    /** The thread that waits until this request has a place in the {@link RequestQueue}, which owns this field. */
+    /** The thread that waits until this request has a place in the {@link RequestQueue}. Only the queue uses this field. */
     volatile @Nullable Thread waiter;
 
     /** Returns the read mode, or null if the request is a command. */

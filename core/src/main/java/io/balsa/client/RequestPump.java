@@ -35,8 +35,8 @@ final class RequestPump implements Runnable, ReplyHandler {
     private final CompletableFuture<Boolean> connected = new CompletableFuture<>();
     private final long connectDeadlineNs;
     /**
-     * The two maps are large enough to never grow. If they had to grow without free memory, a request that was already passed to the client
-     * would be lost.
+     * The maps of unanswered commands and queries are large enough to never grow. Growing could fail on a full heap, and a request that was
+     * already passed to the client would then be lost.
      */
     private final Long2ObjectHashMap<Request> commands;
 
@@ -160,7 +160,8 @@ final class RequestPump implements Runnable, ReplyHandler {
             // Other nodes may accept the client, now or later. If no node does so in time, the requests fail with an
             // exception that gives the reason.
         }
-        // Code chained to a future may leave the thread interrupted. The selector would then never wait again.
+        // Clear the interrupt flag, which code chained to a future may have set. While it is set, the selector never
+        // waits.
         Thread.interrupted();
         if (!connected.isDone()) {
             if (client.isConnected() || client.isDiskFull()) {
@@ -178,7 +179,8 @@ final class RequestPump implements Runnable, ReplyHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        // Remove the request from the map last. If an exception is thrown here, it can still be completed later.
+        // Remove the request from the map last. If this method throws an exception, the request is then still in the
+        // map and can be completed later.
         final Request request = commands.get(sequence);
         switch (status) {
             case OK -> request.answer(buffer, offset, length);
@@ -269,7 +271,7 @@ final class RequestPump implements Runnable, ReplyHandler {
         }
     }
 
-    /** Returns when the pump must run again. This is no later than the deadline of the first request in each queue. */
+    /** Returns the time at which the pump must run again. This is no later than the deadline of the first request in each queue. */
     private long nextDeadlineNs() {
         long nextNs = clock.nanoTime() + MAX_WAIT_NS;
         if (!connected.isDone()) {
@@ -302,8 +304,9 @@ final class RequestPump implements Runnable, ReplyHandler {
     }
 
     /**
-     * Passes queued requests to the client, but only a limited number. The caller of a rejected request may retry at once, so the queue
-     * might never become empty. The client would then never poll, and would not notice that the leader has room again.
+     * Passes queued requests to the client, but only a limited number per call. The caller of a rejected request may retry at once, so
+     * without a limit the queue might never become empty. The client would then never poll, and would not notice that the leader has room
+     * again.
      */
     private void offerAll(final RequestQueue queue) {
         for (int taken = 0; taken <= config.maxOutstanding(); taken++) {
@@ -375,7 +378,7 @@ final class RequestPump implements Runnable, ReplyHandler {
         failQueued(newLocalQueries, reason);
     }
 
-    /** Called by any thread, because callers may queue requests after the client has ended. */
+    /** Any thread may call this, because callers may queue requests after the client has ended. */
     private static void failQueued(final RequestQueue queue, final ClientException reason) {
         Request request = takeNext(queue);
         while (request != null) {

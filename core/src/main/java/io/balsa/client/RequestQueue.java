@@ -7,11 +7,12 @@ import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes requests from callers' threads to the client's thread, in order of arrival. If the queue is full, requests wait for a place in the
- * same order, even those whose callers do not wait.
+ * Passes requests from callers' threads to the client's thread, in order of arrival. If the queue is full, further requests wait for a
+ * place, also in order of arrival. This includes requests whose callers do not block.
  *
  * <p>All requests have the same timeout, so this is also the order of their deadlines. The client relies on that: it watches only the
- * deadline of the oldest request. A request that passed an earlier one would delay the end of that call by up to one timeout.
+ * deadline of the oldest request. If a request overtook an earlier one, the client could notice the earlier deadline up to one timeout too
+ * late.
  *
  * <p>The requests themselves form linked lists, so the queue needs no memory of its own:
  *
@@ -133,7 +134,10 @@ final class RequestQueue {
         }
     }
 
-    /** Gives a free place to the first waiting request. Its caller does not add it, because a later request could be faster. */
+    /**
+     * Gives a free place to the first waiting request. This method also adds the request to the queue. If the waiting thread did that, a
+     * later request could overtake it.
+     */
     private void admitFirstWaiting() {
         synchronized (waitingLock) {
             final Request first = firstWaiting;
@@ -176,7 +180,7 @@ final class RequestQueue {
         final Thread waiter = request.waiter;
         push(request);
         if (waiter != null) {
-            // Release the caller only after the push. Otherwise its next request could be added first.
+            // Wake the waiting thread only after the push. Otherwise its next request could overtake this one.
             request.waiter = null;
             LockSupport.unpark(waiter);
         }

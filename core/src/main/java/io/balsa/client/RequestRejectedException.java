@@ -1,7 +1,8 @@
 package io.balsa.client;
 
 /**
- * The state machine rejected a command or a query, or threw an exception during a query. The message has the reason. Nothing was changed.
+ * The state machine rejected a command or a query, or threw an exception during a query. The message contains the reason. Nothing was
+ * changed.
  */
 public final class RequestRejectedException extends ClientException {
     /** Creates an exception with the reason. */

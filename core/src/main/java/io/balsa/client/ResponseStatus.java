@@ -14,7 +14,7 @@ public enum ResponseStatus {
     SESSION_UNKNOWN(3),
     /** The command was already applied once, but the node no longer keeps its reply. */
     REPLY_EVICTED(4),
-    /** The sequence of the command is beyond the session's window. The command was not applied. */
+    /** The sequence of the command is too far ahead of the oldest unanswered command of the session. The command was not applied. */
     WINDOW_EXCEEDED(5),
     /** The request is larger than the node accepts, or the client has no memory for it; the message says which. Nothing was appended. */
     TOO_LARGE(6),
@@ -25,7 +25,7 @@ public enum ResponseStatus {
     /**
      * The result is unknown. The client itself sets this status if no answer arrived in time, or if the session was lost while a command
      * was unanswered. The command may or may not have been applied. A node sends this status only if it does not know whether a change of
-     * the members or the leader will take effect. The message then has the reason.
+     * the members or the leader will take effect. The message then contains the reason.
      */
     OUTCOME_UNKNOWN(9),
     /**
@@ -35,13 +35,13 @@ public enum ResponseStatus {
     DISK_FULL(10),
     /**
      * The state machine threw an exception; it would do the same on every other node. A query changed nothing. A command counts as applied,
-     * including the changes it made before the exception. The message has the reason, but may be empty. Also used if a node cannot read a
-     * piece of a snapshot.
+     * including the changes it made before the exception. The message contains the reason, but may be empty. Also used if a node cannot
+     * read a piece of a snapshot.
      */
     QUERY_FAILED(11),
     /**
-     * The requested change of the cluster is not possible, or this client may not administer the cluster. The message has the reason. Nothing
-     * changed.
+     * The requested change of the cluster is not possible, or this client may not administer the cluster. The message contains the reason.
+     * Nothing changed.
      */
     CHANGE_REFUSED(12),
     /** The cluster cannot be changed at the moment, for example because another change is in progress. Nothing changed; try again later. */

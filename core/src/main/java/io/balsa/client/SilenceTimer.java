@@ -6,8 +6,8 @@ package io.balsa.client;
  * <p>A ping is due if either side was silent for the ping interval. So a client that only receives data also sends pings, which tell the
  * node that the client is alive.
  *
- * <p>On a slow network, a long request may take longer than the timeout, and the ping waits behind it. So the node also counts as alive if
- * a full socket accepts bytes again. This shows that the node has received some bytes.
+ * <p>On a slow network, sending a large request may take longer than the timeout, and the ping waits behind it. So the node also counts as
+ * alive if a full socket accepts bytes again. This shows that the node has received some bytes.
  *
  * <p>Threading: one owner.
  */
@@ -68,7 +68,7 @@ final class SilenceTimer {
         return isPinging && nowNs - dueNs() >= 0;
     }
 
-    /** Returns when the next ping is due, or when the time for the answer is over. */
+    /** Returns the time at which the next ping is due, or at which the wait for an answer to a ping times out. */
     long dueNs() {
         return isPinging ? pingedNs + timeoutNs : Math.min(receivedNs, sentNs) + pingIntervalNs;
     }

@@ -47,7 +47,7 @@ public final class StatusProbe implements AutoCloseable {
     private static final Consumer<SelectionKey> NO_ACTION = key -> {};
     private static final int BUFFER_BYTES = 2 * ClientFrame.MAX_CONTROL_LENGTH;
     private static final long CORRELATION_ID = 1;
-    /** Longest answer. The pieces of a snapshot file are shorter. */
+    /** Maximum length of an answer. Even an answer with a piece of a snapshot file is shorter than this. */
     private static final int MOST_BYTES = 1 << 20;
 
     private final MemberAddress address;
@@ -140,7 +140,7 @@ public final class StatusProbe implements AutoCloseable {
      *     that index
      * @return index of the snapshot, as in {@link SnapshotPromise#index}
      * @throws RequestRejectedException if this client may not administer the cluster, see {@link #credentials}
-     * @throws ClientException if the node does not answer in time, knows no leader, or cannot reach it; the message has the reason
+     * @throws ClientException if the node does not answer in time, knows no leader, or cannot reach it; the message contains the reason
      */
     public long askForSnapshot(final Duration timeout) {
         return askForBody(timeout, () -> encoder.takeSnapshot(connection.sendBuffer(), CORRELATION_ID))
@@ -154,7 +154,8 @@ public final class StatusProbe implements AutoCloseable {
      * @param offset offset in the file, in bytes
      * @param timeout time limit, 1 ms to 1 day
      * @throws RequestRejectedException if this client may not administer the cluster, see {@link #credentials}
-     * @throws ClientException if the node does not answer in time, cannot read the file, or no longer keeps it; the message has the reason
+     * @throws ClientException if the node does not answer in time, cannot read the file, or no longer keeps it; the message contains the
+     *     reason
      */
     public SnapshotPiece readSnapshot(final long index, final long offset, final Duration timeout) {
         final ByteBuffer answer =
@@ -199,9 +200,9 @@ public final class StatusProbe implements AutoCloseable {
     }
 
     /**
-     * Sends the request. Repeats it on a new connection in two cases. First, the node has closed the old connection, because it was idle or
-     * the node was restarted. Second, the node sent nothing on a new connection. Perhaps the node does not use TLS yet; if TLS is optional,
-     * the next connection does not use it.
+     * Sends the request. Repeats the request on a new connection in two cases. First, the node has closed the old connection, because it
+     * was idle or the node was restarted. Second, the node sent nothing on a new connection. Perhaps the node does not use TLS yet; if TLS
+     * is optional, the next connection does not use it.
      */
     private void askAgainIfCut(final long deadlineNs, final Runnable question, final BooleanSupplier isAnswered)
             throws IOException {
@@ -345,7 +346,10 @@ public final class StatusProbe implements AutoCloseable {
         body = bytes;
     }
 
-    /** Returns whether the block contains a field. A node of an older release sends a shorter block without the newest fields. */
+    /**
+     * Returns whether the fixed-length SBE block of a message contains a field. A node of an older release sends a shorter block without
+     * the newest fields.
+     */
     private static boolean holds(final int blockLength, final int fieldOffset, final int fieldLength) {
         return blockLength >= fieldOffset + fieldLength;
     }

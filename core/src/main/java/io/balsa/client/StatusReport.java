@@ -5,7 +5,7 @@ import io.balsa.codec.sbe.client.SyncMode;
 import io.balsa.monitoring.TimeDistribution;
 
 /**
- * The status of a node. Totals count from the start of its process.
+ * The status of a node. All counters start at 0 when the node's process starts.
  *
  * @param clusterId id of its cluster
  * @param nodeId id of the node

@@ -18,7 +18,10 @@ enum WrongPort {
         return text;
     }
 
-    /** Returns whether a further attempt would end in the same way. If TLS is optional, the client uses it in the next attempt. */
+    /**
+     * Returns whether another connection attempt would fail for the same reason. A client with optional TLS can still succeed, because it
+     * uses TLS in the next attempt.
+     */
     boolean isFinalFor(final ClientConfig config) {
         return this == FOR_NODES || config.isPlain();
     }

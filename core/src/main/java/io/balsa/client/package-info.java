@@ -20,15 +20,16 @@
  *
  * <p>Queries go to the leader, or to other nodes that the user has chosen. A follower first asks the leader for the commit index. It
  * answers when it has applied the log up to that index (section 6.4). So every read reflects all commands that were acknowledged before it,
- * on any node. With another {@link io.balsa.client.ReadMode}, a node may answer without asking other nodes.
+ * on any node. If the caller chooses a {@link io.balsa.client.ReadMode} other than the default, a node may answer without asking other
+ * nodes.
  *
  * <p>Three classes are for operators. {@link io.balsa.client.StatusProbe} requests the status of one node.
  * {@link io.balsa.client.ClusterChange} changes the members or the leader. {@link io.balsa.client.SnapshotRequest} requests a snapshot for
  * a backup.
  *
  * <p>A program that has its own transport from clients to a node implements {@link io.balsa.client.ClientPort}. It passes requests to the
- * node on the {@link io.balsa.client.IngressRing}, and gets the answers from the {@link io.balsa.client.EgressRing}. By default,
- * {@code io.balsa.gateway} does this.
+ * node on the {@link io.balsa.client.IngressRing}, and gets the answers from the {@link io.balsa.client.EgressRing}. The default
+ * implementation of the port is in {@code io.balsa.gateway}.
  *
  * <p>The protocol is described in {@code client.xml}.
  */
