@@ -84,6 +84,11 @@ public final class RaftStatus {
         return state.persistedIndex();
     }
 
+    /** Returns whether the current term and vote are durable. */
+    public boolean isHardStateDurable() {
+        return state.isHardStateDurable();
+    }
+
     /** Returns the highest index known to be committed. */
     public long commitIndex() {
         return state.commitIndex();

@@ -18,6 +18,8 @@ final class PeerExchange {
     private final CommandVersions commandVersions;
     private final AddressExchange addresses;
 
+    private long durablyCommittedIndex;
+
     PeerExchange(
             final Raft raft,
             final Transport transport,
@@ -41,8 +43,11 @@ final class PeerExchange {
     }
 
     void tick() {
-        final long durablyCommittedIndex =
-                Math.min(raft.commitIndex(), raft.status().persistedIndex());
+        // The term must be durable first. Otherwise, after a crash, a leader of an older term could replace reported
+        // entries. This node would then be told that it has lost them, and would not vote.
+        if (raft.status().isHardStateDurable()) {
+            durablyCommittedIndex = Math.min(raft.commitIndex(), raft.status().persistedIndex());
+        }
         reports.tick(durablyCommittedIndex);
         originSearch.tick();
         commandVersions.tick();

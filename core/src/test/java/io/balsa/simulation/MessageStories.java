@@ -5,12 +5,15 @@ import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.HeartbeatEncoder;
 import io.balsa.codec.sbe.peer.IndexReportEncoder;
 import io.balsa.disk.SimDisk;
+import io.balsa.disk.SimDisk.Survival;
 import io.balsa.network.PeerMessage;
 import io.balsa.node.NodeSetting;
 import io.balsa.simulation.StoryNode.Part;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** {@link Stories} in which a single message of a member is wrong or late. */
@@ -143,5 +146,51 @@ final class MessageStories {
 
         cluster.elect(1, 2, 3, 4, 5);
         cluster.commit(1, 1, 2, 3, 4, 5);
+    }
+
+    /**
+     * Node 5 learns in a new term that its entries are committed, and loses power before that term is durable. A former leader then replaces
+     * these entries. Node 5 has never acknowledged them in the new term, so it has lost nothing, and must count toward a majority.
+     */
+    static void formerLeaderReplacesCommittedEntries(final StoryCluster cluster) {
+        final StoryNode former = cluster.node(2);
+        final StoryNode slow = cluster.node(5);
+        former.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        cluster.start(1, 2, 3, 4, 5);
+        cluster.elect(1, 2, 3, 4, 5);
+        cluster.commit(1, cluster.random().between(1, 20), 2, 3, 4, 5);
+        cluster.connectOnly(1, 5);
+        cluster.append(1, cluster.random().between(2, 10));
+        final long index = cluster.node(1).raft().lastIndex();
+        cluster.await("node 5 has the entries", () -> slow.raft().persistedIndex() == index);
+        cluster.node(1).stop();
+        slow.stop();
+
+        cluster.connectOnly(2, 3, 4);
+        cluster.await("node 2 has its votes", () -> IntStream.of(3, 4)
+                .allMatch(id -> cluster.node(id).raft().votedFor() == 2));
+        IntStream.of(3, 4).forEach(id -> cluster.network().hold(2, id, true));
+        cluster.await("node 2 leads", former::isLeader);
+        former.pause(Part.DUTY_CYCLE);
+        cluster.start(1);
+        cluster.elect(1, 3, 4, 5);
+        cluster.commit(1, 1, 3, 4);
+
+        slow.start();
+        slow.pause(Part.SYNCS);
+        cluster.await("node 5 knows of the commit", () -> slow.raft().commitIndex() >= index);
+        cluster.pass(TWO_TIMEOUTS_MS);
+        cluster.connectOnly(2, 5);
+        slow.restartWith(slow.disk().afterPowerCut(Survival.FORCED_ONLY, new Random(0)));
+        slow.resume();
+        former.resume();
+        cluster.await("node 2 replaces the entries", () -> slow.raft().lastIndex() < index);
+        former.stop();
+        cluster.node(4).stop();
+
+        cluster.connectOnly(1, 3, 5);
+        cluster.pass(TWO_TIMEOUTS_MS);
+        cluster.elect(1, 3, 5);
+        cluster.commit(1, 1, 3, 5);
     }
 }

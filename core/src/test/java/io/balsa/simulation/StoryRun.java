@@ -32,6 +32,7 @@ final class StoryRun {
             new Story("absurd remembered index", MessageStories::rememberedIndexIsAbsurd),
             new Story("acknowledgement of a lost disk", MessageStories::acknowledgementOutlivesItsDisk),
             new Story("late transfer and an old copy", MessageStories::transferMeetsAnOldCopy),
+            new Story("commit in a forgotten term", MessageStories::formerLeaderReplacesCommittedEntries),
             new Story("no file descriptors", PortStories::descriptorsRunOut),
             new Story("leader stops reading", PortStories::leaderStopsReading),
             new Story("crowd of clients", PortStories::crowdConnects),
