@@ -1,5 +1,7 @@
 package io.balsa.node;
 
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
 
@@ -7,12 +9,16 @@ import org.agrona.concurrent.AgentInvoker;
  * The agents of a node without threads ({@link ThreadingMode#INVOKER}). The owner of the node runs all of them together or each one
  * separately.
  *
- * <p>Threading: one thread. Errors: the same handlers get them as in the other threading modes. An agent that has ended does nothing.
+ * <p>Threading: one thread runs the agents. Any thread may call {@link #runOutsideCycle} and {@link #close}. Errors: the same handlers get
+ * them as in the other threading modes. An agent that has ended does nothing.
  */
 final class InvokedAgents implements AutoCloseable {
     private final AgentInvoker consensus;
     private final AgentInvoker sync;
     private final AgentInvoker disk;
+    private final Queue<Runnable> afterCycle = new ConcurrentLinkedQueue<>();
+    /** Guarded by the lock of this object. */
+    private boolean isInCycle;
 
     InvokedAgents(final NodeParts parts, final ErrorHandler onError, final ErrorHandler onDiskError) {
         consensus = new AgentInvoker(onError, null, parts.consensusAgent());
@@ -28,7 +34,34 @@ final class InvokedAgents implements AutoCloseable {
 
     /** Runs each agent once. Returns the amount of work done. */
     int invoke() {
-        return consensus.invoke() + sync.invoke() + disk.invoke();
+        try {
+            return cycle();
+        } finally {
+            for (Runnable work = afterCycle.poll(); work != null; work = afterCycle.poll()) {
+                work.run();
+            }
+        }
+    }
+
+    private synchronized int cycle() {
+        isInCycle = true;
+        try {
+            return consensus.invoke() + sync.invoke() + disk.invoke();
+        } finally {
+            isInCycle = false;
+        }
+    }
+
+    /**
+     * Runs work that may close the node. If the caller is inside {@link #invoke}, the work runs at the end of that call. Otherwise, the rest
+     * of the cycle would use a closed log and a closed state machine.
+     */
+    void runOutsideCycle(final Runnable work) {
+        if (Thread.holdsLock(this) && isInCycle) {
+            afterCycle.add(work);
+        } else {
+            work.run();
+        }
     }
 
     /** Returns the agent for the duty cycle. */
@@ -46,8 +79,9 @@ final class InvokedAgents implements AutoCloseable {
         return disk;
     }
 
+    /** Ends the agents. If another thread is running them, waits for the end of its cycle. */
     @Override
-    public void close() {
+    public synchronized void close() {
         consensus.close();
         sync.close();
         disk.close();

@@ -319,6 +319,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      *
      * <p>The method returns after all this is done. If one of the node's own threads calls it, it returns at once, because a thread cannot wait
      * for its own end. This can happen in the state machine, or in a callback of a future. Use {@link #awaitStop} to wait in this case.
+     * A call from inside {@link #doWork} also returns at once; the node is closed when {@code doWork} returns.
      *
      * <p>The method waits for the current call of the state machine and the current sync, even if they take long. If the caller is
      * interrupted, it still waits, and its thread stays interrupted.
@@ -327,8 +328,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     public void close() {
         closing = true;
         if (invokedAgents != null) {
-            // In INVOKER mode, the caller's thread runs the agents, so it also closes their files.
-            closeOnThisThread();
+            invokedAgents.runOutsideCycle(this::closeOnThisThread);
             return;
         }
         if (parts.status().isAgentThread(Thread.currentThread())) {
@@ -478,8 +478,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         if (failure.compareAndSet(null, reason)) {
             parts.consensusAgent().stop(reason);
             parts.arrivals().wakeUp();
-            if (dutyCycle == null) {
-                tellFailure();
+            if (invokedAgents != null) {
+                invokedAgents.runOutsideCycle(this::tellFailure);
             }
         }
     }
