@@ -63,7 +63,7 @@ final class KvItemLayout {
 
     /**
      * Length of a read's options, which have eight bytes each. They are the record limit, four revision bounds, and the offset at which
-     * each returned value starts.
+     * the returned value starts. Only a read of a single key uses this offset.
      */
     static final int READ_OPTIONS_LENGTH = 48;
 

@@ -90,7 +90,7 @@ public final class KvRead implements KvOperation {
         return this;
     }
 
-    /** Skips the bytes of each value before this offset. Use it to read a value that is larger than a response. */
+    /** In a read of a single key, skips the bytes of the value before this offset. Use it for a value that is larger than a response. */
     public KvRead valueFrom(final int offset) {
         options[VALUE_OFFSET] = offset;
         return this;

@@ -44,7 +44,7 @@ public final class KvWatchHub implements AutoCloseable {
     private volatile long nextRevision;
 
     /**
-     * Whether there are watches. The field is set before the hub reads changes, so each later change in the store wakes the hub's thread.
+     * Whether there are watches. The field is set before the hub reads changes, so each later call of {@code wake} wakes the hub's thread.
      */
     private volatile boolean hasWatches;
 

@@ -124,7 +124,7 @@ public final class LogOrigin {
         return unseenIndex;
     }
 
-    /** Returns a counter that grows whenever the origin is set or becomes committed. */
+    /** Returns a counter that grows whenever the origin, its commit state or {@code unseenIndex} changes. */
     public int changeCount() {
         return changeCount;
     }

@@ -13,7 +13,10 @@ public interface IndexReportHandler {
      */
     int WITNESS = 65_535;
 
-    /** Called when a connection to a peer is ready. Messages that are sent during this call are the first on the connection. */
+    /**
+     * Called when a connection to a peer is ready. Messages that are sent during this call are the first on the connection, except for the
+     * origin of the log.
+     */
     void onPeerConnected(int peerId);
 
     /**

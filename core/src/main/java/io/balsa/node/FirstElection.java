@@ -14,8 +14,8 @@ import java.util.function.Supplier;
  * because they introduce themselves.
  *
  * <p>The delay has a time limit, because the cluster may indeed be new, and the other nodes may not be running yet. But if a later member
- * has reported that its log has committed entries, this node never starts the first election. In that case, this node has lost its disk or
- * has started late, so it waits for the leader of that log. It can still vote for other nodes.
+ * has reported a committed origin (the random number that identifies a log), this node never starts the first election. In that case, this
+ * node has lost its disk or has started late, so it waits for the leader of that log. It can still vote for other nodes.
  *
  * <p>Threading: the consensus duty cycle.
  */

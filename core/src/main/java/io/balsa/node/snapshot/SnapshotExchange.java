@@ -146,7 +146,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         if (verdict == SnapshotVerdict.WANTED) {
             onAwaited.accept(from);
         }
-        // Accept only a snapshot beyond this node's commit index. An older snapshot would add nothing.
+        // Instead of the offered snapshot, accept an older one only if it is beyond this node's commit index. Otherwise
+        // it would add nothing.
         final long leastOfUse = Math.min(id.index(), Math.max(leastIndex, raft.commitIndex() + 1));
         if (verdict == SnapshotVerdict.WANTED
                 && toTransfer(SnapshotRing.Kind.RECEIVE, from, id, leastOfUse, store.discardCount())) {

@@ -102,7 +102,7 @@ final class SnapshotRing {
     }
 
     private final int fullLength;
-    /** Whether an attempt to allocate the larger ring has failed. Only the larger ring has space for parts of files. */
+    /** Whether an attempt to allocate the larger ring has failed. Only the larger ring has space for long parts of files. */
     private boolean isMemoryShort;
 
     /**
