@@ -44,7 +44,7 @@ final class HashPace {
     private long lastNs;
     /**
      * Expected duration of the next hash: the shorter of the last two. This ignores a single call that was slow because of class loading or
-     * a garbage collection.
+     * a garbage collection. But a call that takes more than {@code FAR_FACTOR} times the limit is not ignored.
      */
     private long expectedNs;
 

@@ -129,7 +129,7 @@ public final class SnapshotAgent implements Agent {
     private void begin(final AppliedSnapshot underWay) throws IOException {
         final SnapshotFile newest = store.latest();
         if (newest != null && newest.head().index() >= underWay.head().index()) {
-            // A snapshot that is at least as new arrived from the leader meanwhile, so do not write this one.
+            // A snapshot that is at least as new arrived from another node meanwhile, so do not write this one.
             end(underWay, newest, null);
         } else {
             writer = store.newWriter(underWay.head());
