@@ -46,7 +46,7 @@ public final class BuildComparison {
     /**
      * Creates a comparison.
      *
-     * @param place folder for reports and kept builds
+     * @param place folder for reports and stored copies of builds
      * @param effort length of each fork
      * @param minutes approximate duration of the comparison
      * @param question the question to answer, with its margin
@@ -110,8 +110,8 @@ public final class BuildComparison {
     }
 
     /**
-     * Returns the chosen benchmarks that the older build also has, with the same parameter names. JMH ignores an unknown parameter. So with
-     * different parameters, the two builds would do different work.
+     * Returns those of the chosen benchmarks that also exist in the older build with the same parameter names. JMH ignores an unknown
+     * parameter. So with different parameters, the two builds would do different work.
      */
     static List<ForkPlan> common(
             final List<ForkPlan> chosen,

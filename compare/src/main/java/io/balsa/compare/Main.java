@@ -122,7 +122,7 @@ public final class Main implements Callable<Integer> {
 
     /** Runs the command and exits with its code. */
     public static void main(final String[] arguments) {
-        Locale.setDefault(Locale.ROOT); // Numbers get the same format in every locale.
+        Locale.setDefault(Locale.ROOT); // Format numbers in the same way on every machine.
         System.exit(run(commandLine(), arguments));
     }
 

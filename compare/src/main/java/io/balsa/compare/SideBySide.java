@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Compares two builds whose forks run in turns. All commands for such comparisons use this class.
+ * Compares two builds by running their benchmarks alternately. All commands for such comparisons use this class.
  *
  * <p>Threading: one thread.
  */
@@ -56,7 +56,7 @@ public final class SideBySide {
     /**
      * Prints what will run, and runs it.
      *
-     * @param words end of the directory's name
+     * @param words text to append to the name of the comparison's directory
      * @param remarks notes that the report shows with the verdicts, one per line
      */
     public Found compare(

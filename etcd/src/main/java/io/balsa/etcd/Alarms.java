@@ -61,7 +61,10 @@ final class Alarms {
                 .thenApply(response -> answer(response, List.of(request.memberId())));
     }
 
-    /** Sends a command only if the store has this alarm. A node with a full disk would reject an unnecessary command. */
+    /**
+     * Sends a command only if the store has this alarm. Otherwise the request could fail for no reason, because a node with a full disk
+     * would reject the command.
+     */
     private CompletableFuture<AlarmResponse> disarm(final StoreAccess access, final AlarmRequest request) {
         return raised().thenCompose(list -> request.alarm() == AlarmType.NOSPACE
                         && KvAlarmLayout.decodeList(list).contains(request.memberId())

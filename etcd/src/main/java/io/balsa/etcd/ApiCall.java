@@ -18,7 +18,7 @@ interface ApiCall<A> {
     /** Returns whether the client wants the call to end if this node knows no leader. */
     boolean needsLeader();
 
-    /** Declares that a unary call changes nothing. If memory is short, an error may then replace its answer. */
+    /** Declares that a unary call changes nothing. If memory is short, the server may then send an error instead of the answer. */
     default void markReadOnly() {}
 
     /**
@@ -57,7 +57,7 @@ interface ApiCall<A> {
         /** The client will send no more requests. It may still wait for answers. */
         void onLastRequest();
 
-        /** {@link #isReady} has returned false, and may be true now. */
+        /** Called after {@link #isReady} has returned false, when it may be true again. */
         default void onReady() {}
 
         /** The client is gone or has ended the call. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A method of etcd's API. It can be called over gRPC and as JSON.
  *
  * @param name full name in gRPC, such as {@code etcdserverpb.KV/Range}
- * @param kind whether there are many requests, or many answers
+ * @param kind whether a call has one or many requests, and one or many answers
  * @param paths paths of the method in the JSON API
  * @param handler starts a call
  * @param <Q> type of the requests
@@ -86,7 +86,9 @@ record ApiMethod<Q extends Record, A extends Record>(
         });
     }
 
-    /** Calls the handler only after the last request. An earlier answer would make the client reset the stream. */
+    /**
+     * Calls the handler only after the client has closed its side of the stream. An earlier answer would make the client reset the stream.
+     */
     private static final class UnaryListener<Q, A> implements ApiCall.Listener<Q> {
         private final ApiCall<A> call;
         private final BiFunction<ApiCall<A>, Q, CompletionStage<A>> handler;

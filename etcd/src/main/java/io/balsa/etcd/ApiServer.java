@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the threads of the server call the methods of the API, which must not block.
  */
 final class ApiServer implements AutoCloseable {
-    /** A message may exceed the limit for requests by this many bytes, as in etcd. The request itself is checked later. */
+    /**
+     * A gRPC message may exceed the limit for requests by this many bytes, as in etcd. The exact limit is checked after the message is
+     * decoded.
+     */
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
     /**
@@ -47,7 +50,7 @@ final class ApiServer implements AutoCloseable {
     private final GrpcServer grpc;
     private final Channel listener;
     private final int port;
-    /** The open connections. After the group is closed, it closes each new connection at once. */
+    /** The open connections. After this channel group is closed, it closes each new connection at once. */
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
     /**
@@ -104,7 +107,7 @@ final class ApiServer implements AutoCloseable {
         if (workers.isShuttingDown()) {
             return;
         }
-        // If a worker is busy when it is told to stop, it may end without closing its channels.
+        // Close the channels first. A Netty thread that is busy when it is told to stop may end without closing them.
         listener.close().awaitUninterruptibly(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
         grpc.stop();
         connections.close().awaitUninterruptibly(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);

@@ -49,7 +49,7 @@ final class AuthMessages {
 
     record UserRevokeRoleRequest(String name, String role) {}
 
-    /** Names a user, or the new role. */
+    /** A request that contains only a name: that of a user, or of a role to create. */
     record NameRequest(String name) {}
 
     /** Names an existing role. */

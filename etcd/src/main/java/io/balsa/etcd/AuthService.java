@@ -222,7 +222,10 @@ final class AuthService {
         return new AuthStatusResponse(header(), version.rights().isEnabled(), version.number() + 1);
     }
 
-    /** Reads the rights without a user. Only this node allows that, so it must first apply the newest changes. */
+    /**
+     * Reads the rights without logging in. Only the local node allows this, so the method first waits until the local node has applied the
+     * newest changes.
+     */
     private KvUsers.Version newestRights() {
         access.catchUp().join();
         return users(access.asGateway()).read();

@@ -36,6 +36,6 @@ final class ClusterMessages {
     record MemberPromoteRequest(
             @Field(name = "ID", unsigned = true) long id) {}
 
-    /** Answer to all requests except the request that adds a member. */
+    /** The answer to each request of this service, except to the request that adds a member. */
     record MembersResponse(@Nullable ResponseHeader header, List<ClusterMember> members) {}
 }

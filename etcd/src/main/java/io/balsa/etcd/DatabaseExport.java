@@ -93,8 +93,8 @@ final class DatabaseExport {
             places.add(new Place(found.modRevision(), offset, bytes.length));
             offset += bytes.length;
             if (found.leaseId() != 0) {
-                // The lease may end before the leases are read. Without a lease in the file, etcd would keep the key
-                // forever.
+                // Add the lease as a placeholder, because it may end before this export reads the leases. If the file
+                // lacked the lease, etcd would keep the key forever.
                 leases.put(found.leaseId(), ENDED_TTL_S);
             }
         }
@@ -118,8 +118,8 @@ final class DatabaseExport {
             bucket.add(revision(place.revision, position), bytes.array());
         }
         if (last < revision) {
-            // The newest change was a delete. Add a delete marker with this revision, because etcd continues after the
-            // last revision in the file.
+            // The newest change was a delete. Add a delete marker with this revision, because etcd takes its current
+            // revision from the last record in the file.
             final byte[] deleted = ByteBuffer.allocate(REVISION_LENGTH + 1)
                     .put(revision(revision, 0))
                     .put((byte) 't')

@@ -11,7 +11,8 @@ import org.agrona.BufferUtil;
  * Checks at the start that the node has direct memory left for clients. The buffers of connections are allocated later. Without this check,
  * the port would be open, but no request would get an answer.
  *
- * <p>The check counts the memory of the store as free. A node with a full store must start, so that clients can delete keys.
+ * <p>The check counts the memory that the store uses as free memory. The reason is that a node with a full store must still start, so that
+ * clients can delete keys.
  *
  * <p>Threading: stateless.
  */
@@ -19,8 +20,8 @@ final class DirectMemoryCheck {
     /** Memory for the buffers of Netty, for a snapshot, and for the first keys. */
     private static final int FIXED_BYTES = 16 << 20;
     /**
-     * Number of buffers that must each hold a command of maximum length. There are two for each connection between the gateways and the
-     * leader, in a cluster of five.
+     * Number of buffers that must each hold a command of maximum length. In a cluster of five nodes, five gateways connect to the leader,
+     * and each connection needs two buffers.
      */
     private static final int COMMAND_BUFFERS = 10;
 
@@ -63,7 +64,8 @@ final class DirectMemoryCheck {
 
     private static RuntimeException tooLittle(final long neededBytes, final OutOfMemoryError cause) {
         final long limitBytes = StateMemory.limitBytes();
-        // Advise twice the minimum, to leave memory for the gateway's client of the store, and for data.
+        // Recommend twice the minimum in the message, to leave memory for the gateway's client of the store, and for
+        // data.
         final long advisedMiB = 2 * (limitBytes + neededBytes) / MIB;
         return new IllegalArgumentException(
                 "too little direct memory for clients of etcd: limitBytes=" + limitBytes + ", neededFreeBytes="

@@ -75,7 +75,7 @@ final class ElectionService {
 
     private CompletableFuture<CampaignResponse> campaign(final ApiCall<?> call, final CampaignRequest request) {
         call.expectLongWait();
-        // The value must not stay in memory while the candidate waits.
+        // Keep only the name. A reference to the request would keep its value in memory while the candidate waits.
         final byte[] name = request.name();
         return ApiMethod.cancelling(
                 locks(call).acquire(name, request.lease(), request.value()),

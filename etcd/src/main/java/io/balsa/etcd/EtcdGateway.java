@@ -30,10 +30,13 @@ public final class EtcdGateway implements KvGateway {
     private static final int COMMAND_OVERHEAD_BYTES = 1 << 16;
 
     private static final int MAX_THREADS = 4;
-    /** Maximum time between two checks for changes. It can be long, because the store wakes the hub at each new revision. */
+    /**
+     * Maximum time between two checks for changes. It can be long, because the store wakes the thread that serves the watches at each new
+     * revision.
+     */
     private static final long MAX_WATCH_PAUSE_MS = 1000;
 
-    /** A watch survives a compaction if its lag is below this many bytes of changes. */
+    /** A compaction does not cancel a watch if the changes that it has not received yet total less than this many bytes. */
     private static final long WATCH_LAG_BYTES = 8 << 20;
 
     /** Creates the gateway; it does nothing until it is started. */
@@ -50,7 +53,8 @@ public final class EtcdGateway implements KvGateway {
         final Properties defaults = new Properties();
         defaults.setProperty(NodeSetting.MAX_COMMAND_BYTES.key(), Integer.toString(commandBytes));
         defaults.setProperty(NodeSetting.MAX_RESPONSE_BYTES.key(), Integer.toString(commandBytes));
-        // Otherwise, the watches of a follower would get the last change only with the next heartbeat.
+        // Send the commit index to followers at once. Otherwise, watches on a follower would get the newest change only
+        // with the next heartbeat.
         defaults.setProperty(NodeSetting.EAGER_COMMIT.key(), "1");
         return defaults;
     }
@@ -96,7 +100,8 @@ public final class EtcdGateway implements KvGateway {
             methods.addAll(cluster.methods());
             methods.addAll(new MaintenanceService(node, store, headers, cluster, changes).methods());
             methods.replaceAll(method -> method.checking(absence::check));
-            // Use few threads: the node needs processors, too, and a busy thread needs fewer wake-ups.
+            // Use few threads: the node needs processors, too, and a few busy threads are woken less often than many
+            // idle ones.
             final int threads = Math.min(MAX_THREADS, (Runtime.getRuntime().availableProcessors() + 1) / 2);
             final InetSocketAddress address =
                     new InetSocketAddress(node.config().listening().host(), settings.port());

@@ -40,7 +40,9 @@ record EtcdSettings(
     private static final int MAX_PROGRESS_INTERVAL_S = 86_400;
     private static final int DEFAULT_MAX_REQUEST_BYTES = 3 << 19;
     private static final int DEFAULT_MAX_TXN_OPERATIONS = 128;
-    /** The node accepts commands up to 8 MiB, and a command is longer than its request. */
+    /**
+     * Highest allowed limit for requests. It is below the node's limit of 8 MiB for commands, because a command is longer than its request.
+     */
     private static final int MOST_REQUEST_BYTES = 7 << 20;
 
     private static final int MAX_PORT = 65_535;
@@ -112,7 +114,7 @@ record EtcdSettings(
                 return number;
             }
         } catch (final NumberFormatException e) {
-            // The message below is more useful.
+            // Ignore this exception: the one below has a more useful message.
         }
         throw new IllegalArgumentException("bad setting: " + key + "=" + text + "; use a number from 0 to " + most);
     }

@@ -116,7 +116,10 @@ final class KvService {
                 .thenCompose(access::afterApplying);
     }
 
-    /** Returns the error that etcd would report for a put with a lease. etcd checks the lease first, but the store checks the key first. */
+    /**
+     * Returns the error that etcd would report for a put with a lease. The store's error may differ, because etcd checks the lease first,
+     * but the store checks the key first.
+     */
     private static CompletableFuture<KvTxnResult> explain(
             final StoreAccess access, final PutRequest request, final Throwable failure) {
         final CompletableFuture<KvTxnResult> failed = CompletableFuture.failedFuture(failure);

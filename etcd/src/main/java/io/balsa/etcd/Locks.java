@@ -29,7 +29,7 @@ import java.util.concurrent.CompletionStage;
  * clients wait.
  *
  * <p>All calls with the same lease use the same key, even on different nodes. So each call writes the key. A failed call deletes the key
- * only if no other call has written it since. Otherwise, a cancelled call could release the lock that its retry has acquired.
+ * only if no other call has written it afterwards. Otherwise, a cancelled call could release the lock that its retry has acquired.
  *
  * <p>Threading: any thread.
  */
@@ -84,7 +84,8 @@ final class Locks {
             final byte[] name, final long leaseId, final byte[] value, final CompletableFuture<ClientKey> acquired) {
         final KvLockKeys keys = new KvLockKeys(name);
         final byte[] key = keys.key(leaseId);
-        // Finding the holder visits the whole queue. So do it only if the client's key exists already.
+        // To find the holder, the store must read the keys of all waiting clients. So look for it only if the client's
+        // key exists already.
         final KvTxn transaction = KvTxn.create()
                 .then(
                         KvTxn.create()
@@ -117,7 +118,7 @@ final class Locks {
 
     /**
      * Waits until a client holds the lock. If the client gets an error or cancels the call, its key is deleted. Otherwise, a client would
-     * get the lock without expecting it. The key remains if it was written again since, for example by a retry.
+     * get the lock without expecting it. The key remains if another call, such as a retry, has written it afterwards.
      *
      * @param written revision at which this call has written the key
      */
@@ -136,7 +137,7 @@ final class Locks {
                         .thenCompose(CompletableFuture::failedFuture));
     }
 
-    /** Waits until there is no older key. */
+    /** Waits until no key of this lock is older than the client's key. */
     private CompletionStage<Void> await(final byte[] name, final ClientKey own, final CompletableFuture<?> acquired) {
         if (acquired.isDone()) {
             return CompletableFuture.failedFuture(new CancellationException());
@@ -161,7 +162,7 @@ final class Locks {
 
     /**
      * Checks that a client still has its key. Otherwise, the next client may hold the lock already. If another call has written the key
-     * since, that call could still delete it. In that case, this method writes the key again.
+     * after this call, that other call could still fail and delete the key. To prevent this, this method writes the key again.
      */
     private CompletionStage<Void> confirm(final ClientKey own, final long written) {
         final byte[] query = KvLockKeys.own(own.key, own.token).toQuery();
@@ -210,7 +211,7 @@ final class Locks {
 
         @Override
         public void onCompacted(final long oldestRevision) {
-            // The caller reads the older keys again.
+            // The deletion may have been missed. End the wait, so that the caller checks the older keys again.
             deleted.complete(null);
         }
     }

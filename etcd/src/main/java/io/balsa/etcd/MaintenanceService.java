@@ -72,7 +72,7 @@ final class MaintenanceService {
                         PATH + "defragment",
                         DefragmentRequest.class,
                         DefragmentResponse.class,
-                        // The store reuses free memory by itself.
+                        // There is nothing to defragment: the store reuses free memory by itself.
                         (call, request) -> CompletableFuture.completedFuture(new DefragmentResponse(headers.at(0)))),
                 ApiMethod.unary(
                         NAME + "Hash",

@@ -46,7 +46,7 @@ final class Observation implements ApiCall.Listener<LeaderRequest>, KvWatcher {
 
     @Override
     public void onLastRequest() {
-        // The answers continue until the client ends the call.
+        // Nothing to do: the server keeps sending updates until the client ends the call.
     }
 
     @Override

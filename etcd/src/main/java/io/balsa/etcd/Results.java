@@ -82,7 +82,7 @@ final class Results {
 
     private static ResponseOp operation(final RequestOp operation, final KvResult result) {
         if (result instanceof KvTxnResult nested && operation.requestTxn() != null) {
-            // etcd leaves this header empty.
+            // Like etcd, leave the header of a nested transaction empty.
             return new ResponseOp(null, null, null, transaction(operation.requestTxn(), nested, Headers.nested(0)));
         }
         final ResponseHeader header = Headers.nested(result.revision());

@@ -72,7 +72,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
 
     @Override
     public void onLastRequest() {
-        // Keep the call open, because the answers may take a long time.
+        // Keep the call open, because sending the snapshot may take a long time.
     }
 
     @Override

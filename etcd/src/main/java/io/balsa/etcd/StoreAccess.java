@@ -24,7 +24,7 @@ interface StoreAccess {
     /** Sends a query to this node. */
     CompletableFuture<byte[]> query(byte[] query, ReadMode mode);
 
-    /** Completes when this node has applied all commands that any node has answered before. Needs no rights. */
+    /** Completes when this node has applied all commands that any node has answered before this call. Needs no rights. */
     default CompletableFuture<?> catchUp() {
         return query(KvState.toQuery(), ReadMode.LINEARIZABLE);
     }
@@ -34,7 +34,7 @@ interface StoreAccess {
         return catchUp().handle((done, failure) -> answer);
     }
 
-    /** Sends all queries of a read to this node. */
+    /** Reads a result that may need several responses, by sending one query after another to this node. */
     default CompletableFuture<KvRecords> readAll(final KvPagedRead read, final ReadMode mode) {
         final byte[] query = read.nextQuery();
         return query == null
@@ -89,7 +89,8 @@ interface StoreAccess {
             @Override
             public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
                 final byte[] asUser = KvLogin.asUser(token, query);
-                // If this node is behind, it may not know the login yet.
+                // If this node is behind, it may not know the token yet. So if it rejects the token in a local query,
+                // repeat the query as a linearizable one.
                 return outer.query(asUser, mode)
                         .thenCompose(response -> mode.isLocal() && isInvalidToken(response)
                                 ? outer.query(asUser, ReadMode.LINEARIZABLE)

@@ -9,9 +9,9 @@ import java.util.function.LongSupplier;
 /**
  * The newest revision that this node has reported to a client.
  *
- * <p>The leader answers a write, so a follower can pass the answer on before it has applied the write. In etcd, a member applies the write
- * before it answers. So clients of etcd expect that a later serializable read shows their write. They also expect that a new watch does not
- * report that write.
+ * <p>The answer to a write comes from the leader. So a follower may forward it to the client before the follower has applied the write. In
+ * etcd, a member applies the write before it answers. So clients of etcd expect that a later serializable read shows their write. They also
+ * expect that a new watch does not report that write.
  *
  * <p>Threading: any thread.
  */

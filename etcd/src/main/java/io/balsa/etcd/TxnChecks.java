@@ -61,7 +61,7 @@ final class TxnChecks {
         for (final Compare compare : transaction.compare()) {
             checkKey(compare.key());
         }
-        // A nested transaction may use the rest of the limit.
+        // The operations of this transaction count against the limit of each nested transaction.
         transaction.success().forEach(operation -> checkOperation(operation, maxOperations - count));
         transaction.failure().forEach(operation -> checkOperation(operation, maxOperations - count));
     }

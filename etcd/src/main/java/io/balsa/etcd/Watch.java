@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watch of a client. Translates the changes of its range.
+ * One watch of a client. Translates the changes in its key range to etcd's events.
  *
  * <p>Threading: the hub calls the methods of {@link KvWatcher}, and the stream calls all other methods.
  */
@@ -120,7 +120,8 @@ final class Watch implements KvWatcher {
     }
 
     private Event event(final KvChange change, final List<KvChange> all) {
-        // The change may contain a previous record that only another watch has requested.
+        // The change may contain the previous record because another watch has requested it. Send that record only if
+        // this watch wants it, too.
         final KvRecord previous = request.prevKv() ? beforeRevision(change, all) : null;
         return new Event(
                 change.isDelete() ? EventType.DELETE : EventType.PUT,

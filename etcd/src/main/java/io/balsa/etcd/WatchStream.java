@@ -175,7 +175,10 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         }
     }
 
-    /** Answers a waiting progress request if all watches allow the revision. The client applies the answer to all watches of the stream. */
+    /**
+     * Answers a waiting progress request, unless a watch has already reached a higher revision than the answer would report. The client
+     * applies the answer to all watches of the stream.
+     */
     synchronized void answerProgress() {
         if (isProgressRequested) {
             isProgressRequested = !trySendProgress(NO_WATCH, watches.values());
@@ -183,8 +186,8 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     }
 
     /**
-     * Sends a progress notice with the revision that all given watches have reached. Returns false if a watch does not allow this revision
-     * yet.
+     * Sends a progress notice with the revision that all given watches have reached. Returns false, and sends nothing, if the client of one
+     * of these watches has already reached a higher revision.
      */
     private boolean trySendProgress(final long id, final Collection<Watch> receivers) {
         // Never report more than the newest revision of this node. A watch may start at a future revision.
@@ -217,7 +220,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         return true;
     }
 
-    /** Ends a watch whose next changes are compacted. */
+    /** Ends a watch because a compaction has deleted changes that it has not received yet. */
     synchronized void end(final Watch watch, final long compactedRevision) {
         if (watches.remove(watch.id(), watch)) {
             call.send(new WatchResponse(
@@ -249,7 +252,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         });
     }
 
-    /** Ends the stream if the client wants a node that knows the leader. */
+    /** Ends the stream if the client has asked that its call ends when the node has no leader. */
     void onLeaderLost() {
         if (call.needsLeader()) {
             end(EtcdError.NO_LEADER.status());

@@ -50,7 +50,10 @@ final class ChangedTimers implements Timers {
         return timers().count();
     }
 
-    /** Returns a hash of all changes, 0 if there are none. It is a sum, because the order of changes to different timers has no effect. */
+    /**
+     * Returns a hash of all changes, 0 if there are none. The hash is a sum, so that it does not depend on the order in which different
+     * timers were changed.
+     */
     long hash() {
         return hash;
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the replicas of one run get the same results from the same commands. The first node that applies a command defines the
- * expected result for all others. That node has applied all earlier commands, or has loaded a snapshot that contains them.
+ * expected result for all others. Its state is complete: it has applied all earlier commands, or has loaded a snapshot that contains them.
  *
  * <p>Threading: one thread.
  */
@@ -24,7 +24,10 @@ final class Replicas<C, Q, R> {
     private final long seed;
     private final boolean comparesAll;
     private final Map<Long, Applied> applied = new HashMap<>();
-    /** Like {@link #applied}, but for the other build. That is the build that was not the first to apply the command. */
+    /**
+     * During an upgrade, two builds apply each command. {@link #applied} keeps the outcome on the build that applied it first. This map
+     * keeps the outcome on the other build.
+     */
     private final Map<Long, Applied> appliedByOthers = new HashMap<>();
 
     private final @Nullable Function<? super C, ? extends R> model;
@@ -38,7 +41,7 @@ final class Replicas<C, Q, R> {
     /**
      * The outcome of a command on one node.
      *
-     * @param isPrevious whether the node is not upgraded yet
+     * @param isPrevious whether the node still runs the previous build
      * @param snapshotIndex index of the last command in the snapshot that the node has loaded; 0 if it has loaded none
      * @param failure exception of the command, or null
      * @param result encoded result, empty after an exception
@@ -58,8 +61,8 @@ final class Replicas<C, Q, R> {
             long events,
             long timers) {
         /**
-         * Returns whether two outcomes are equal. Another build may save the same state in a different way, so the hash of the state may
-         * differ.
+         * Returns whether two outcomes are equal. Between different builds, the hash of the state may differ, because they may save the
+         * same state in different ways.
          */
         private boolean isSame(final Applied other) {
             return reason().equals(other.reason())

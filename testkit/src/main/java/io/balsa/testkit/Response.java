@@ -28,7 +28,10 @@ final class Response implements ResponseWriter {
         length = newLength;
     }
 
-    /** Returns the response. If the response is too long, returns zero bytes of that length. A client would not get its content either. */
+    /**
+     * Returns the response. If the response is too long, returns an array of that length that is filled with zeroes. A real client would
+     * not get the content either.
+     */
     byte[] toArray() {
         return length > CAPACITY ? new byte[length] : Arrays.copyOf(bytes, length);
     }

@@ -23,7 +23,7 @@ final class SentEvents implements Events {
         return number;
     }
 
-    /** Returns the value that was last passed to {@link #restart}, with all later events mixed in. */
+    /** Returns a hash of the value that was last passed to {@link #restart} and of all events that were sent after that call. */
     long hash() {
         return hash;
     }

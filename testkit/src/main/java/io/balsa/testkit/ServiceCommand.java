@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A command of the service. It borrows its index, term, session and time from a command that the simulator has sent.
+ * A command of the service. It takes its index, term, session and time from a command that the simulator has sent.
  *
  * @param entry the command of the simulator
  * @param bytes the encoded command of the service

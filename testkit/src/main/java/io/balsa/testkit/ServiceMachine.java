@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 class ServiceMachine implements SessionStateMachine {
     /**
-     * Length of the head of a snapshot, which has six fields. The first two are the index of the last command and a hash of the state. The next
-     * two are the number of expired timers and a hash of the events, both since that command. The fifth says whether the node had the previous
-     * build. The last is a hash of the changes of timers.
+     * Length of the head of a snapshot, which has six fields. The first two are the index of the last command and a hash of the state. The
+     * next two are the number of timers that expired after that command, and a hash of the events sent after it. The fifth says whether the
+     * node had the previous build. The last is a hash of the changes of timers.
      */
     private static final int HEAD_LENGTH = 6 * Long.BYTES;
 
@@ -194,7 +194,7 @@ class ServiceMachine implements SessionStateMachine {
         try {
             machine.query(new UnsafeBuffer(query), 0, query.length, response);
         } catch (final RuntimeException e) {
-            // The client would get the message, and the node would continue.
+            // Not a failure of the run: a real node would send the error to the client and continue.
         }
         if (hash() != before) {
             throw replicas.fail("a query has changed the state: " + replicas.queryText(query), null);
@@ -265,7 +265,7 @@ class ServiceMachine implements SessionStateMachine {
         }
     }
 
-    /** Combines both hashes of the service, so that a wrong {@link StateMachine#quickHash} is found, too. */
+    /** Combines the full hash and the quick hash of the service, so that a wrong {@link StateMachine#quickHash} is found, too. */
     private long hash() {
         return machine.stateHash() + machine.quickHash();
     }

@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>no command has a result, because all are rejected or throw an exception
  * </ul>
  *
- * <p>All nodes share one JVM. So they also share static fields and the iteration order of {@code Set.of} and {@code Map.of}. On real machines,
- * both can make the replicas differ. The simulation cannot find these differences.
+ * <p>All nodes share one JVM. So they also share static fields and the iteration order of {@code Set.of} and {@code Map.of}. In separate
+ * JVMs, static fields and this order can differ, and so can the replicas. The simulation cannot find these differences.
  *
  * <p>Threading: immutable. Each run uses the calling thread only.
  *
@@ -97,7 +97,7 @@ public final class Simulated<C, Q, R> {
     @FunctionalInterface
     public interface Commands<C, Q, R> {
         /**
-         * Sets the commands. Use few different values, such as five accounts, so that commands affect each other more often.
+         * Sets the commands. Choose their arguments from a small set, such as five accounts, so that commands affect each other more often.
          *
          * @param commands creates a random command. It may use only the given random numbers, so that runs can be repeated
          */
@@ -186,7 +186,7 @@ public final class Simulated<C, Q, R> {
     /**
      * Repeats one run. The report about a failure contains this call.
      *
-     * @param faults numbers of the faults that happen
+     * @param faults numbers that select which faults of the run happen, as printed in the report
      * @throws AssertionError as above
      */
     public void replay(final long seed, final int... faults) {

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Makes Jackson sort unordered maps and sets by the text of their keys and elements. Without sorting, the order could depend on earlier
- * contents, or differ between processes. The replicas would then write different bytes.
+ * Makes Jackson sort unordered maps and sets by the text of their keys and elements. Without sorting, the order could depend on what the
+ * collection contained earlier, or differ between processes. The replicas would then write different bytes.
  */
 final class FixedOrder extends BeanSerializerModifier {
     private static final Set<Class<?>> UNORDERED = Set.of(

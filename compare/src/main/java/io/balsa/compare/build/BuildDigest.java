@@ -29,7 +29,7 @@ public final class BuildDigest {
     /** Returns the digest of a jar. For a kept build, this is the digest of everything on its class path. */
     public static String of(final Path jar) throws IOException {
         if (!Files.isRegularFile(jar)) {
-            return jar.toString(); // The class path of this process.
+            return jar.toString(); // Not a file, but the class path of this process.
         }
         try (JarFile file = new JarFile(jar.toFile())) {
             final String noted = file.getManifest() == null
@@ -43,7 +43,7 @@ public final class BuildDigest {
      * Returns the digest of a build.
      *
      * @param tree a file or a directory; the digest covers the names and contents of all files
-     * @param releases addresses of libraries that never change, so the digest needs only their names
+     * @param releases locations of released libraries. They never change, so the digest covers only their names, not their contents
      */
     static String of(final Path tree, final List<String> releases) throws IOException {
         final List<Path> files;

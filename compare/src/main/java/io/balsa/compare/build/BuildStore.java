@@ -154,8 +154,8 @@ public final class BuildStore {
     }
 
     /**
-     * Returns the class path, plus the jars that the manifests of its jars name. Those names are relative, so a copy of a jar in another folder
-     * would not find them.
+     * Returns the class path, plus the jars that the manifests of its jars name. A manifest uses relative paths, so a jar that is copied to
+     * another folder would no longer find those jars.
      */
     private static List<Path> complete(final List<Path> classPath) throws IOException {
         final List<Path> all = new ArrayList<>();

@@ -12,8 +12,8 @@ import org.apache.commons.statistics.descriptive.Median;
  *
  * <p>JMH and its profilers also allocate memory, a nearly constant amount per iteration. The measurement divides this amount among the
  * operations of the iteration. So if operations are slower, each of them seems to allocate more. A change is therefore reported only if the
- * difference in bytes per operation is statistically significant. If a benchmark allocates so little that JMH could be the source, the bytes per
- * second must have changed as well.
+ * difference in bytes per operation is statistically significant. If a benchmark allocates so little that JMH could be the source, a change
+ * is reported only if the bytes per second have changed, too.
  *
  * @param key name of the benchmark, with its parameters
  * @param bytesA bytes per operation in arm A: the median over the forks

@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Saved results of forks. Later forks are compared with them.
+ * Saved benchmark results, against which later builds are compared.
  *
  * <pre>
  *   results/baselines/FINGERPRINT/NAME/

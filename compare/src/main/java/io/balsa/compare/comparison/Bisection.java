@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the first slow commit in a series, by bisection.
  *
  * <p>Each step compares one commit with the good commit before the series. If a comparison has no clear result, the search stops and
- * returns the commits that remain.
+ * returns the commits that may still be the cause.
  */
 public final class Bisection {
     private final List<String> commits;
@@ -35,7 +35,7 @@ public final class Bisection {
         /**
          * Returns the verdict on a commit.
          *
-         * @param left number of commits that remain
+         * @param left number of commits that may still be the cause
          */
         Outcome ask(String commit, int left) throws IOException, InterruptedException;
     }
@@ -44,17 +44,17 @@ public final class Bisection {
      * The commits that may have caused the slowdown.
      *
      * @param first the earliest of them
-     * @param last the latest; equal to {@code first} if the commit was found
+     * @param last the latest; equal to {@code first} if the search has narrowed the cause to one commit
      * @param undecided the commit whose comparison had no clear result, or {@code null}
      */
     public record Range(String first, String last, @Nullable String undecided) {
-        /** Returns whether the commit was found. */
+        /** Returns whether the search has narrowed the cause to one commit. */
         public boolean isFound() {
             return first.equals(last);
         }
     }
 
-    /** Runs the search. The caller must know that the last commit is slower. */
+    /** Runs the search. The caller must know that the last commit is slower than the good commit. */
     public Range run() throws IOException, InterruptedException {
         int low = 0;
         int high = commits.size() - 1;

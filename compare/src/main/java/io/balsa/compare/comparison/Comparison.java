@@ -41,7 +41,7 @@ public final class Comparison {
      *
      * @param directory directory for its files
      * @param suite the program that runs the forks
-     * @param noise known noise of this machine
+     * @param noise recorded variation between runs of identical code on this machine
      * @param plan the benchmarks and the time for them
      */
     public Comparison(
@@ -82,8 +82,9 @@ public final class Comparison {
     }
 
     /**
-     * Continues a comparison of the same two builds and judges all of its forks. The same question is then tested again, with a lower error
-     * rate; see {@link io.balsa.compare.verdict.Question}. {@link Continuation} selects the benchmarks that run again.
+     * Continues a comparison of the same two builds and judges all of its forks. Each repeated test is another chance of a false alarm, so
+     * the question is now tested with a lower error rate; see {@link io.balsa.compare.verdict.Question}. {@link Continuation} selects the
+     * benchmarks that run again.
      */
     public ComparisonRecord resume(final Arm armA, final Arm armB, final Progress progress)
             throws IOException, InterruptedException {
@@ -114,8 +115,8 @@ public final class Comparison {
     }
 
     /**
-     * Starts a comparison with a baseline. The forks of the baseline are copied into the comparison's directory, so that the directory is
-     * complete.
+     * Starts a comparison with a baseline. The forks of the baseline are copied into the comparison's directory, so that the directory
+     * contains all data of the comparison.
      *
      * @param forks planned number of forks for each benchmark
      */

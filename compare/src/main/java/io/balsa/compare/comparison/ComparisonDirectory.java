@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The directory of one comparison. The package page lists its files. */
+/** The directory of one comparison. The documentation of this package lists its files. */
 public final class ComparisonDirectory {
     private static final String RECORD = "comparison.json";
     private static final String BUILDS = "builds.txt";
@@ -37,7 +37,7 @@ public final class ComparisonDirectory {
      * Creates the directory of a new comparison.
      *
      * @param comparisons parent directory of all comparisons; created if missing
-     * @param words end of the directory's name, such as the commits
+     * @param words text to append to the name of the directory, such as the commits
      * @throws IOException if the directory cannot be created, or if another comparison started in the same second
      */
     public static ComparisonDirectory create(final Path comparisons, final Instant startedAt, final String words)

@@ -10,21 +10,22 @@ import java.util.Map;
  * The benchmarks of a comparison, and its duration.
  *
  * @param benchmarks each benchmark, with the length of its forks
- * @param seconds time for both arms; the comparison takes longer if this time is too short for a verdict
+ * @param seconds time for both arms; the comparison exceeds this time if it needs more forks for a verdict
  * @param question the question to answer, with its margin
  * @param settings the settings from which this plan was made, by key; saved with the result
  */
 public record ComparisonPlan(
         List<ForkPlan> benchmarks, double seconds, Question question, Map<String, String> settings) {
-    /** Minimum number of pairs for a 95% interval. */
+    /** Minimum number of pairs of forks that a 95% confidence interval needs. Each block gives one pair. */
     private static final int FEWEST_BLOCKS = 6;
 
     /** Number of verdicts on a benchmark that samples operations: one on its mean, and one on each percentile. */
     private static final int SAMPLED_VERDICTS = 1 + Percentile.values().length;
 
     /**
-     * Returns the minimum number of pairs that can show a change. If all {@code n} pairs agree, the signed-rank test gives
-     * {@code p = 2^(1 - n)}. Holm's adjustment multiplies the smallest p-value by the number of verdicts. The product must not exceed alpha.
+     * Returns the minimum number of pairs of forks that can show a significant change. If the same arm is slower in all {@code n} pairs,
+     * the signed-rank test gives {@code p = 2^(1 - n)}. Holm's adjustment multiplies the smallest p-value by the number of verdicts. The
+     * product must not exceed the significance level alpha.
      */
     int fewestBlocks(final Question asked) {
         final int verdicts = benchmarks.stream()

@@ -35,7 +35,7 @@ final class Continuation {
         this.plan = plan;
     }
 
-    /** Returns the record, with the question of the next look. */
+    /** Returns the record of the comparison, with its question updated for the next look. */
     ComparisonRecord record() {
         return record;
     }
@@ -58,7 +58,10 @@ final class Continuation {
         return Math.max(1, plan.fewestBlocks(record.question()) - fewestPairs);
     }
 
-    /** Returns whether a benchmark has enough forks. Its result must be precise, and it must have as many forks as the previous verdicts advised. */
+    /**
+     * Returns whether a benchmark has enough forks. Its result must be precise, and it must have at least as many forks as the previous
+     * verdicts estimated to be necessary.
+     */
     boolean isKnown(final String key, final List<ForkRecord> added) {
         return pairs(key, added)
                 .filter(pairs -> pairs.armA().size() >= advisedPairs(key))
@@ -75,8 +78,8 @@ final class Continuation {
     }
 
     /**
-     * Returns the largest number of pairs that a verdict on a benchmark advised. This includes the verdicts on its percentiles. Their keys
-     * consist of the benchmark's key, a space and the percentile.
+     * Returns the largest number of pairs of forks that any verdict on a benchmark estimated to be necessary. This includes the verdicts on
+     * its percentiles. Their keys consist of the benchmark's key, a space and the percentile.
      */
     private int advisedPairs(final String key) {
         return record.verdicts().stream()

@@ -31,7 +31,7 @@ final class ForkSession {
      * Creates a session.
      *
      * @param file file for the forks, one line each
-     * @param firstOrder order of the first fork within the comparison
+     * @param firstOrder position of the first fork within the comparison
      * @param firstBlock number of the first block within the comparison
      */
     ForkSession(

@@ -20,7 +20,7 @@ public final class Judgement {
     /**
      * Judges a comparison.
      *
-     * @param begun what was planned
+     * @param begun the record that was saved when the comparison started
      * @param forks the forks, in the order in which they ran
      */
     public static ComparisonRecord of(
@@ -48,7 +48,7 @@ public final class Judgement {
     }
 
     private static double seconds(final ComparisonRecord begun, final List<ForkRecord> forks) {
-        if (begun.question().look() > 1) { // The comparison was continued, perhaps on another day.
+        if (begun.question().look() > 1) { // Continued, maybe days later: do not count the pause.
             return Math.rint(forks.stream().mapToDouble(ForkRecord::seconds).sum() * 10) / 10;
         }
         final Instant startedAt = Instant.parse(begun.startedAt());

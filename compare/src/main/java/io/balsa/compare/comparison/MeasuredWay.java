@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings with which forks were measured. Times are comparable only if these settings are the same. A longer run gives the compiler
- * more time, and measuring each operation adds overhead.
+ * The settings with which forks were measured. Times are comparable only if these settings are the same. For example, a longer run gives
+ * the JIT compiler more time to optimize, and timing each single operation adds overhead.
  *
  * @param warmups number of unmeasured iterations
  * @param iterations number of measured iterations

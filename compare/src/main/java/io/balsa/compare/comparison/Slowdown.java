@@ -11,10 +11,12 @@ import java.util.Optional;
 /**
  * A slowdown between two commits. The commit that caused it is not known yet.
  *
- * <p>A commit counts as slow only if it shows more than half of this slowdown. So the search ignores smaller slowdowns between the two commits.
+ * <p>A commit counts as slow only if it shows more than half of this slowdown. So the bisection ignores smaller slowdowns between the two
+ * commits.
  *
  * @param key name of the verdict that showed the slowdown
- * @param size natural logarithm of the slowdown; 0 if the times are unchanged and the only regression is that threads now sleep
+ * @param size natural logarithm of the new time divided by the old time; 0 if the times are unchanged and the only regression is that
+ *     threads now sleep
  */
 public record Slowdown(String key, double size) {
     /** Returns the slowdown that is largest in relation to its margin; empty if there is none. */

@@ -43,7 +43,7 @@ public record Suite(Path home, Path jar, Environment environment) {
     public static synchronized Path keep(final Path home) throws IOException {
         if (kept == null) {
             kept = copyOf(ownJar(), arms(home));
-            System.setProperty("java.class.path", kept.toString()); // JMH reads the class path of its forks here.
+            System.setProperty("java.class.path", kept.toString()); // JMH gives this class path to its forks.
         }
         return kept;
     }

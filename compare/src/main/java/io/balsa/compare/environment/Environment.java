@@ -82,8 +82,8 @@ public record Environment(
     }
 
     /**
-     * Returns the differences to another environment of the same hardware: JVM, kernel, flags, file system and so on. The commit is not
-     * compared.
+     * Returns how this environment differs from another one on the same hardware: JVM, kernel, flags, file system and so on. The commit is
+     * not compared.
      *
      * @return one line per difference, such as {@code jvm: 17.0.15+6 then, 25.0.1 now}
      */

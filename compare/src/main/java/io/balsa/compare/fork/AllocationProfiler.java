@@ -17,10 +17,10 @@ import org.openjdk.jmh.results.ScalarResult;
  * Measures for each iteration how much memory it allocated, and how often the garbage collector ran.
  *
  * <p>JMH has its own allocation profiler. But in older versions of JMH, that profiler sleeps for half a second after each iteration. A
- * comparison has many short iterations, so it would take six times as long.
+ * comparison has many short iterations, so with that profiler it would take six times as long.
  *
- * <p>Threading: runs on JMH's own thread, between iterations. The allocations of that thread are not counted. The same holds for a thread that
- * ends during the iteration.
+ * <p>Threading: runs on JMH's own thread, between iterations. The allocations of that thread are not counted. The allocations of a thread
+ * that ends during the iteration are not counted either.
  */
 public final class AllocationProfiler implements InternalProfiler {
     /** Name of the result: allocated bytes per operation. */

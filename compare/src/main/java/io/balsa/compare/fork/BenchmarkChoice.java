@@ -26,7 +26,7 @@ public final class BenchmarkChoice {
 
     private final List<JmhBenchmark> all;
 
-    /** Creates a choice from these benchmarks. */
+    /** Creates an object that selects from the given benchmarks. */
     public BenchmarkChoice(final Collection<JmhBenchmark> all) {
         this.all = List.copyOf(all);
     }

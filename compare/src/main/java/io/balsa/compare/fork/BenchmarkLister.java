@@ -49,7 +49,7 @@ public final class BenchmarkLister {
     /** Returns the benchmarks on the class path of this JVM, sorted by name. */
     public static List<JmhBenchmark> here() {
         final PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        // JMH lists a benchmark once per mode.
+        // JMH lists a benchmark once per mode. The map removes these duplicates.
         final Map<String, JmhBenchmark> all = new TreeMap<>();
         for (final BenchmarkListEntry entry : BenchmarkList.defaultList()
                 .getAll(OutputFormatFactory.createFormatInstance(nowhere, VerboseMode.SILENT), new ArrayList<>())) {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /**
  * Builds the command line of a fork.
  *
- * <p>On the class path, the build of the arm comes before the classes that measure it. A benchmark runs with the JVM flags that its
+ * <p>On the class path, the build of the arm comes before the helper classes of this program. A benchmark runs with the JVM flags that its
  * annotations request, as in JMH.
  *
  * <p>Threading: one thread.
@@ -124,7 +124,7 @@ final class ForkCommand {
         }
     }
 
-    /** Writes the hints to a file that exists as long as this process. */
+    /** Writes JMH's commands for the JIT compiler to a file that is deleted when this process ends. */
     private static ArmListing withHints(final ArmListing listing) throws IOException {
         final Path hints = Files.createTempFile("versus-", ".hints");
         hints.toFile().deleteOnExit();

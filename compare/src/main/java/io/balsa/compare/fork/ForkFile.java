@@ -58,8 +58,8 @@ public final class ForkFile {
     }
 
     /**
-     * Removes the last line if it is incomplete because the run was killed. Otherwise the next line would be appended to it and damaged,
-     * too.
+     * Removes the last line if it is incomplete because the run was killed. Otherwise the next record would continue that line, and would
+     * be unreadable, too.
      *
      * @throws IOException if the file cannot be read or written
      */

@@ -84,8 +84,8 @@ public record ForkPlan(
     }
 
     /**
-     * Returns one plan per {@link #key}, because an arm runs a benchmark once in a block. If two plans have the same key, the plan that samples
-     * operations is kept.
+     * Returns one plan per {@link #key}, because an arm must not run the same benchmark twice in a block. If two plans have the same key,
+     * the plan that also times single operations is kept.
      */
     public static List<ForkPlan> distinct(final List<ForkPlan> plans) {
         final Map<String, ForkPlan> byKey = new LinkedHashMap<>();

@@ -38,7 +38,7 @@ public final class ForkRunner {
 
     private final ForkCommand command;
     private final Path scratch;
-    /** All forks share this generator, because separate generators with the seeds 1, 2 and 3 would start with similar numbers. */
+    /** All forks share this generator, because separate generators with consecutive seeds would produce similar first numbers. */
     private final Random random = new Random();
 
     private final Duration morePatience;
@@ -76,7 +76,7 @@ public final class ForkRunner {
     }
 
     /**
-     * Runs one fork with a profiler. Its times are meaningless, because the profiler slows it down.
+     * Runs one fork with a profiler. The measured times are meaningless, because the profiler slows the fork down.
      *
      * @param profiler value of JMH's option {@code -prof}
      * @throws IOException if a JVM cannot start or a file cannot be written
@@ -197,8 +197,8 @@ public final class ForkRunner {
     }
 
     /**
-     * Stops a fork that hangs, and returns the message of its failure. The message shows the stack of the benchmark. If that is unknown, it
-     * shows the fork's last output.
+     * Stops a fork that hangs, and returns the message of its failure. The message shows the stack of the benchmark. If the stack is
+     * unknown, it shows the fork's last output.
      */
     private String hanging(final Process process, final @Nullable String what, final int patienceMs, final Path log)
             throws IOException, InterruptedException {

@@ -9,7 +9,7 @@ import java.util.Locale;
 final class NearNames {
     private static final int MOST = 5;
 
-    /** Largest share of letters that may differ. */
+    /** Two names are similar if at most this fraction of their letters differs. */
     private static final double LARGEST_SHARE = 0.4;
 
     private NearNames() {}

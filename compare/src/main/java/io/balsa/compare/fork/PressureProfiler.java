@@ -27,8 +27,9 @@ import org.openjdk.jmh.results.ScalarResult;
  * less than wall time. Pressure is the share of the time in which threads waited for a processor or a disk (Linux's pressure stall information).
  * It is omitted if the kernel does not report it. Steal is processor time that the host of a virtual machine did not provide.
  *
- * <p>Sleeps are counted because they depend on the code alone, not on the machine. If a benchmark normally never sleeps, the count reveals
- * one sleep in a thousand operations. The mean time would not show that.
+ * <p>The profiler also counts how often the benchmark's threads sleep. These sleeps are useful because they depend on the code alone, not
+ * on the machine. If a benchmark normally never sleeps, the count reveals one sleep in a thousand operations. The mean time would not show
+ * that.
  *
  * <p>Threading: runs on JMH's own thread, between iterations.
  */
@@ -46,7 +47,7 @@ public final class PressureProfiler implements InternalProfiler {
     /** Name of the result: how often the benchmark's threads slept, per operation. */
     public static final String SLEEPS = "sleeps";
 
-    /** Part of the names of all threads that run the benchmark. */
+    /** Text that appears in the name of every thread that runs the benchmark. */
     private static final String WORKER = "-jmh-worker-";
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -91,7 +92,7 @@ public final class PressureProfiler implements InternalProfiler {
         final List<ScalarResult> results = new ArrayList<>();
         final long operations = Math.max(1, result.getMetadata().getAllOps());
         results.add(scalar(CPU, given.stream().mapToDouble(Schedule::ranNs).sum() / operations));
-        // Assume that the threads that ran or were ready to run for the longest time are the benchmark's own.
+        // Assume that the benchmark's threads are the busiest: they ran or were ready to run for the longest time.
         results.add(scalar(
                 QUEUED,
                 given.stream()

@@ -16,8 +16,8 @@ final class ThreadCounts {
     }
 
     /**
-     * Returns for each thread how much its counters have increased. The counters of a new thread start at 0. A thread that has ended adds
-     * nothing. A thread that ends while its counters are read may report lower values; its increase is then 0.
+     * Returns for each thread how much its counters have increased. The counters of a new thread start at 0. A thread that has ended is not
+     * in the result. A thread that ends while its counters are read may report lower values; its increase is then 0.
      */
     List<long[]> since(final ThreadCounts earlier) {
         final List<long[]> increases = new ArrayList<>();

@@ -99,7 +99,8 @@ final class Turns implements AutoCloseable {
             tell(TurnProfiler.GO, fork);
             endUnless(TurnProfiler.DONE, fork, waiting);
         }
-        // Let the forks continue only now, so that their work between iterations disturbs no running iteration.
+        // Release the forks only after the whole round. Otherwise the work that one fork does between its iterations
+        // would disturb the iteration of another fork.
         for (final Seat fork : waiting) {
             tell(TurnProfiler.ROUND_OVER, fork);
         }
@@ -109,7 +110,7 @@ final class Turns implements AutoCloseable {
         try {
             fork.socket().getOutputStream().write(what);
         } catch (final IOException e) {
-            // The fork has ended. The next read detects this.
+            // The fork has ended. The next read from its connection detects this and removes the fork.
             return;
         }
     }

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Knows which commits descend from which. The times of the commits do not show this: branches exist at the same time, and a rebase gives
- * many commits the same second.
+ * Records which commits are ancestors of other commits. The times of the commits do not show this: branches exist at the same time, and a
+ * rebase gives many commits the same timestamp.
  */
 public final class Ancestry {
     /** An ancestry without any commits. */
@@ -37,7 +37,7 @@ public final class Ancestry {
         return ancestry;
     }
 
-    /** Adds a commit, followed by its parents. The parents must have been added before. */
+    /** Adds a commit. The argument names the commit first, and then its parents. The parents must have been added before. */
     private void add(final List<String> line) {
         final List<String> own = line.subList(1, line.size());
         parents.put(line.get(0), own);

@@ -11,7 +11,8 @@ import java.util.Map;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /**
- * The history of one figure that was measured with forks. The row has one point per commit, and a p-value for each change between commits.
+ * The history of one measured value (a figure) from benchmark forks. This history, called a row, has one point per commit, and a p-value
+ * for each change between commits.
  *
  * <p>Several commits can be linked by a chain of comparisons. Their values are then scaled to the speed that the machine had at the latest
  * measurement. So changes in the speed of the machine do not appear in the row.
@@ -23,7 +24,7 @@ record ChainedRow(List<Point> points, List<Step> steps) {
     /** Half the width of a 95% interval, in standard errors. */
     private static final double HALF_WIDTH = 1.96;
 
-    /** Minimum half width of an interval. Times can differ by this much merely because code is placed elsewhere in memory. */
+    /** Minimum half width of a confidence interval. Times can differ by this much merely because code is placed elsewhere in memory. */
     private static final double LEAST_HALF_WIDTH = 0.005;
 
     private static final Comparator<Point> BY_TIME =

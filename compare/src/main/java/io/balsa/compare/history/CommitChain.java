@@ -20,8 +20,8 @@ import java.util.PriorityQueue;
  *   c1 --(+1%)-- c2 --(-1%)-- c3        c3 against c1: 0%
  * </pre>
  *
- * <p>The errors of the comparisons are treated as independent, so the squared half widths of their intervals also add up. If several chains join
- * two commits, the one with the narrowest interval is used.
+ * <p>The errors of the comparisons are treated as independent, so the squared half widths of their intervals also add up. If several chains
+ * join two commits, the chain with the narrowest confidence interval is used.
  */
 final class CommitChain {
     /** The comparisons of each commit. */

@@ -20,14 +20,16 @@ public record Figure(
         @Nullable Double spread,
         int n) {
     /**
-     * Returns the natural logarithm of the value. This turns ratios into differences. For bytes, 1 is added first, because 0 has no logarithm.
-     * So 0 and 0.01 bytes are nearly equal, but 0 and 24 bytes are far apart.
+     * Returns the natural logarithm of the value. This turns ratios into differences. For bytes, 1 is added first, because 0 has no
+     * logarithm. So on this scale, 0 and 0.01 bytes are nearly equal, but 0 and 24 bytes are far apart.
      */
     double log() {
         return isBytes() ? Math.log1p(value) : Math.log(value);
     }
 
-    /** Returns a copy with a new value, given as its {@link #log}. The relative spread stays the same. */
+    /**
+     * Returns a copy with a new value. The argument is the logarithm of that value, as in {@link #log}. The relative spread stays the same.
+     */
     Figure atLog(final double log) {
         final double other = isBytes() ? Math.max(0, Math.expm1(log)) : Math.exp(log);
         return new Figure(

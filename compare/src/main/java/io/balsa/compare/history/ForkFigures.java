@@ -35,7 +35,7 @@ public final class ForkFigures {
 
     private ForkFigures() {}
 
-    /** Returns the quantity of a figure; empty if the figure does not come from forks. */
+    /** Returns what a figure measures, such as the time; empty if the figure does not come from forks. */
     static Optional<Quantity> quantityOf(final String metric) {
         return metric.startsWith(PREFIX)
                 ? QUANTITIES.stream()
@@ -44,7 +44,7 @@ public final class ForkFigures {
                 : Optional.empty();
     }
 
-    /** Returns the effects of arm B against arm A, keyed by the name of the figure. The forks must have taken turns. */
+    /** Returns how much arm B differs from arm A, keyed by the name of the figure. The forks must have taken turns. */
     public static Map<String, Estimate> effects(final List<ForkRecord> forks, final String armA, final String armB) {
         final Map<String, Estimate> effects = new LinkedHashMap<>();
         for (final ForkPairs pairs : ForkPairs.of(forks, armA, armB)) {

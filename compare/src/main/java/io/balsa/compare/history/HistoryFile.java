@@ -124,7 +124,7 @@ public final class HistoryFile {
                 .toList();
     }
 
-    /** Adds the field {@code against} to lines of earlier versions. */
+    /** Adds the field {@code against} to lines that an earlier version of this program wrote without it. */
     private static void fillIn(final ObjectNode line) {
         if (!line.has("against")) {
             line.putNull("against");

@@ -30,7 +30,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     /** The accepted probability of a false alarm. In a false alarm, the history blames a commit although the speed of the code did not change. */
     private static final double ALPHA = 0.05;
 
-    /** Runs of different days can differ by up to this much because of the machine. */
+    /** The machine alone can cause a difference of up to 10% between runs on different days. */
     private static final double BETWEEN_RUNS = Math.log(1.10);
 
     /**
@@ -57,8 +57,8 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     /**
      * A figure, with its measurement.
      *
-     * @param isJoined whether this point is comparable with the previous point. It is not if no chain of comparisons joins their commits,
-     *     because the machine may have changed
+     * @param isJoined whether this point is comparable with the previous point. It is false if no chain of comparisons joins their commits,
+     *     because the speed of the machine may have changed between them
      */
     public record Point(HistoryRecord record, Figure figure, boolean isJoined) {}
 
@@ -68,9 +68,10 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
      * @param at index of its first point
      * @param before the level before
      * @param after the new level
-     * @param isOfCommit whether both levels were measured together, so that the code is the cause. Otherwise the machine may also be the cause
-     * @param rangeStart the last measured commit of the previous level. It is set only if unmeasured commits follow it, which may be the cause;
-     *     otherwise it is {@code null}
+     * @param isOfCommit whether both levels were measured together, which shows that the code caused the change. Otherwise the machine may
+     *     also be the cause
+     * @param rangeStart the last measured commit of the previous level. It is set only if unmeasured commits follow that commit, so that
+     *     one of them may be the cause; otherwise it is {@code null}
      */
     public record Change(
             int at,
@@ -132,7 +133,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
                 .toList();
     }
 
-    /** Returns the steps that are significant after Holm's adjustment over the steps of all rows. */
+    /** Returns the changes between commits that are significant after Holm's adjustment over the changes in all rows. */
     private static Set<Step> certain(final Collection<ChainedRow> rows) {
         final List<Step> steps =
                 rows.stream().flatMap(row -> row.steps().stream()).toList();

@@ -89,7 +89,7 @@ public final class Git {
                         .lines()
                         .toList();
             } catch (final IOException e) {
-                return List.of(); // Git is not installed. Each command reports that itself.
+                return List.of(); // Git is not installed. Each later git command reports this problem.
             }
         }
     }

@@ -2,7 +2,7 @@ package io.balsa.compare.report;
 
 import java.util.Locale;
 
-/** Formats numbers for people. */
+/** Formats numbers for display. */
 public final class Format {
     private static final double NS_PER_US = 1e3;
     private static final double NS_PER_MS = 1e6;

@@ -71,7 +71,7 @@ public final class TextTables {
         for (final Table.Row row : table.rows()) {
             final List<String> cells = row.cells();
             if (from > nameCount && cells.size() < from) {
-                // This row has already ended with its remark, in an earlier part of the table.
+                // This row has no cells in these columns. An earlier part of the table already shows its remark.
                 continue;
             }
             for (final int column : columns) {

@@ -34,7 +34,8 @@ record Score(double value, @Nullable Double low, @Nullable Double high, String u
     static Map<String, Score> read(final Path file) throws IOException {
         final JsonNode runs;
         try {
-            // Pass bytes, so that the parser detects UTF-16 and byte order marks. Some shells and editors write them.
+            // Pass bytes, so that the parser detects UTF-16 and byte order marks. Some shells and editors write files
+            // in these forms.
             runs = MAPPER.readTree(Files.readAllBytes(file));
         } catch (final NoSuchFileException e) {
             throw new IOException("no such file: " + file, e);

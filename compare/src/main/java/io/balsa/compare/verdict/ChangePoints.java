@@ -6,7 +6,8 @@ import java.util.List;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * Finds the points at which a series changes its level. It is used for the warm-up of a fork, and for figures over commits.
+ * Finds the points at which a series of values moves to a new level, which is a typical value that lasts for some time. It is used for the
+ * warm-up of a fork, and for figures over commits.
  *
  * <p>The method is optimal partitioning (Jackson et al. 2005). It cuts the series into segments so that the total cost is lowest. Each cut adds
  * a penalty to the cost. PELT (Killick, Fearnhead, Eckley 2012) finds the same result, and is faster only for longer series.
@@ -77,7 +78,8 @@ public final class ChangePoints {
             steps[i] = Math.abs(series[i + 1] - series[i]);
         }
         final double median = Median.withDefaults().evaluate(steps.clone());
-        // If more than half of the steps are 0, use the smallest other step. It shows the resolution of the clock.
+        // If more than half of the steps are 0, the median is useless. Use the smallest step above 0, which shows the
+        // resolution of the clock.
         final double step = median > 0
                 ? median
                 : Arrays.stream(steps).filter(s -> s > 0).min().orElse(0);

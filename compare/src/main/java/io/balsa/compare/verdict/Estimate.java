@@ -9,7 +9,7 @@ import java.util.Locale;
  * @param effect the Hodges-Lehmann estimate
  * @param low lower end of the interval
  * @param high upper end of the interval
- * @param confidence confidence of the interval; may be higher than requested, because rank statistics change in steps
+ * @param confidence confidence of the interval; may be higher than requested, because a rank test allows only certain confidence levels
  * @param p two-sided p-value for the hypothesis that the arms do not differ
  * @param n number of pairs of forks; without pairs, number of forks in the smaller arm
  */

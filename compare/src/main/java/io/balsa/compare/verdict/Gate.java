@@ -8,11 +8,12 @@ import java.util.Locale;
 /**
  * Judges all benchmarks of a comparison together. With more benchmarks, it is more likely that one of them looks slower by chance.
  *
- * <p>Holm's adjustment is therefore applied to the p-values of all benchmarks. A slowdown or speed-up is withdrawn if its adjusted p-value
- * is above {@link Question#alpha}. If the code is identical, this limits the probability that the comparison reports any change. The limit
- * does not depend on the number of benchmarks, nor on correlations between them.
+ * <p>Holm's adjustment is therefore applied to the p-values of all benchmarks. A verdict "slower" or "faster" is withdrawn if its adjusted
+ * p-value is above {@link Question#alpha}. If the code is identical, this limits the probability that the comparison reports any change.
+ * The limit does not depend on the number of benchmarks, nor on correlations between them.
  *
- * <p>The verdict "not slower by more than the margin" needs no adjustment. A comparison passes only if this holds for every benchmark.
+ * <p>The verdict "not slower by more than the margin" needs no adjustment. A comparison passes only if every benchmark is proven not to be
+ * slower.
  */
 public final class Gate {
     private Gate() {}
@@ -32,7 +33,10 @@ public final class Gate {
         return Sleeps.overrule(judge(family, question), compared);
     }
 
-    /** Judges new forks against the forks of an earlier session, which form arm A. If only one arm ran a benchmark, that benchmark has no verdict. */
+    /**
+     * Judges new forks (arm B) against saved forks that were measured at an earlier time (arm A). If only one arm ran a benchmark, that
+     * benchmark has no verdict.
+     */
     public static List<Verdict> unpaired(
             final List<ForkRecord> forks,
             final String armA,

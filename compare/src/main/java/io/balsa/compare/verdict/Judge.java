@@ -11,8 +11,8 @@ public final class Judge {
     private static final int MOST_TIMES_MORE = 10;
 
     /**
-     * A continued comparison needs this many times more forks for an interval of the same width. The reason is that its next test has half the
-     * error rate.
+     * When a comparison is continued, its next test has half the error rate, which widens the interval. The number of forks must grow by
+     * this factor to keep the width the same.
      */
     private static final double NEXT_LOOK = 1.3;
 
@@ -56,8 +56,8 @@ public final class Judge {
     }
 
     /**
-     * Judges forks against the forks of an earlier session. The interval includes the usual difference between sessions. More forks do not
-     * reduce this difference.
+     * Judges forks against saved forks of an earlier session (a measurement at another time). The interval is widened by the usual
+     * difference between sessions of identical code. More forks do not reduce this difference.
      *
      * @param key name of the benchmark that all the forks ran
      */
@@ -119,7 +119,8 @@ public final class Judge {
                 margin,
                 null,
                 List.of(metric + " of B against A: " + estimate, margin.toString()));
-        // Check the wall time, too. New code that waits a little may still be judged by its processor time.
+        // Check the wall time, too. If new code waits only a little, the metric may still be processor time, which does
+        // not show the wait.
         if (twin == null || metric == Metric.WALL_TIME) {
             return verdict;
         }

@@ -4,8 +4,10 @@ package io.balsa.compare.verdict;
  * The margin of a verdict, as it is saved. The values are natural logarithms of ratios.
  *
  * @param change a significant effect is reported as a change if its estimate is larger than this value
- * @param equality an effect that is certainly below this value is not a slowdown; equal to {@code change}, except in old records
- * @param comparisons always 0 in new records. Old records calculated the two values from this many comparisons of identical code
+ * @param equality if the whole interval of an effect is below this value, the benchmark counts as not slower; equal to {@code change},
+ *     except in old records
+ * @param comparisons always 0 in new records. Old records calculated {@code change} and {@code equality} from this many comparisons of
+ *     identical code
  */
 public record Margin(double change, double equality, int comparisons) {
     /** Returns the margin of a question. */

@@ -46,11 +46,12 @@ public enum Metric implements Quantity {
      * Selects the metric for two arms, before they are compared.
      *
      * <p>If both arms compute all the time, processor time is better, because other processes disturb it least. Otherwise wall time is
-     * used, which includes waiting. Both arms must pass this check separately. Otherwise, new code that waits could hide its slowdown.
+     * used, which includes waiting. Each arm is checked separately. Otherwise processor time could be chosen although the new code waits,
+     * which would hide its slowdown.
      *
      * <p>A thread that is ready to run but has no processor counts as computing. So a benchmark that never sleeps is recognised on a busy
-     * machine, too. Old records do not say how long threads waited for a processor. The check therefore uses the upper quartile of the forks.
-     * Even a busy machine leaves some forks almost undisturbed.
+     * machine, too. Old records do not say how long threads waited for a processor. The check therefore uses the least disturbed forks: it
+     * takes the upper quartile of the share of time spent computing. Even a busy machine leaves some forks almost undisturbed.
      */
     static Metric choose(final List<ForkRecord> armA, final List<ForkRecord> armB) {
         return computes(armA) && computes(armB) ? PROCESSOR_TIME : WALL_TIME;
@@ -74,7 +75,8 @@ public enum Metric implements Quantity {
                         .toArray());
         final double time = Math.exp(WALL_TIME.logOf(fork));
         final double computed = Math.exp(PROCESSOR_TIME.logOf(fork)) / time;
-        // Limit the queued time, because it may include waits just before and after the iteration.
+        // Cap the time spent waiting for a processor, because the counter may include waits just before and after the
+        // iteration.
         return computed + Math.min(queued / time, Math.max(0, 1 - computed));
     }
 

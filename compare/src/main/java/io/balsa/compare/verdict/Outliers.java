@@ -5,8 +5,8 @@ import java.util.List;
 import org.apache.commons.statistics.descriptive.Quantile;
 
 /**
- * Finds outliers by Tukey's fences. They are labelled and counted, but never removed: a fork that was disturbed by another process really took
- * that long. Rank statistics tolerate outliers. Also, a user who removes outliers could influence the result.
+ * Finds outliers by Tukey's fences. Outliers are labelled and counted, but never removed: a fork that was disturbed by another process
+ * really took that long. Rank statistics tolerate outliers. Also, the choice of which outliers to remove could bias the result.
  */
 public final class Outliers {
     private static final double INNER = 1.5;

@@ -5,7 +5,7 @@ import io.balsa.compare.fork.ForkRecord;
 /**
  * A percentile of the latencies of a fork's operations.
  *
- * <p>Each fork gives one value, its own percentile. So percentiles use the same test as times.
+ * <p>Each fork gives one value: this percentile of its own operations. So percentiles can use the same statistical test as mean times.
  *
  * <p>On a shared machine, other processes delay the slowest operations, so high percentiles vary more than the median. Their margins are
  * therefore multiples of the requested margin. With a margin of 5%, the 99th percentile may be slower by 25%, and the 99.9th by 50%.

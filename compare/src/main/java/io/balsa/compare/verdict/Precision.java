@@ -10,12 +10,12 @@ import java.util.Arrays;
  * rate. Stopping at a precise result does not have this problem; {@code ErrorRatesTest} checks this.
  */
 public final class Precision {
-    /** With fewer pairs, even the width of the interval is uncertain. */
+    /** Minimum number of pairs of forks. With fewer pairs, even the width of the interval is uncertain. */
     private static final int FEWEST_PAIRS = 12;
 
     private Precision() {}
 
-    /** Returns whether more forks would be a waste of time. */
+    /** Returns whether the result is precise enough, so that more forks are not needed. */
     public static boolean suffices(final ForkPairs pairs, final Question question) {
         return pairs.armA().size() >= FEWEST_PAIRS
                 && isSharp(pairs, Metric.choose(pairs.armA(), pairs.armB()), question)

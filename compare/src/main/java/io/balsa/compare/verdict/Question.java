@@ -21,7 +21,7 @@ public record Question(double margin, int look) {
     /** The question with the default margin of 5%. */
     public static final Question DEFAULT = ofPercent(5);
 
-    /** After this look, the remaining error rate is practically 0. */
+    /** Highest look number that is used. Its error rate is already practically 0. */
     private static final int LAST_LOOK = 30;
 
     /** Checks the values. */

@@ -8,10 +8,11 @@ import org.apache.commons.statistics.inference.MannWhitneyUTest;
 /**
  * Estimates the shift between two samples that are not paired.
  *
- * <p>The class uses the Mann-Whitney test. The estimate is the Hodges-Lehmann estimator: the median of all differences {@code b[j] - a[i]}. The
- * interval is the Moses interval, whose ends are two of these differences (Hollander, Wolfe, Chicken, "Nonparametric Statistical Methods", 4.1
- * to 4.3). The null distribution is exact for up to {@value #EXACT} values per sample, and normal for larger samples. Ties (equal values) do not
- * matter for the interval. If there are ties, the test gives them their mean rank and uses the normal approximation.
+ * <p>The class uses the Mann-Whitney test. The estimate is the Hodges-Lehmann estimator: the median of all differences {@code b[j] - a[i]}.
+ * The interval is the Moses interval, whose ends are two of these differences (Hollander, Wolfe, Chicken, "Nonparametric Statistical
+ * Methods", 4.1 to 4.3). The null distribution is exact for up to {@value #EXACT} values per sample, and is approximated by a normal
+ * distribution for larger samples. Ties (equal values) do not matter for the interval. If there are ties, the test gives them their mean
+ * rank and uses the normal approximation.
  */
 public final class RankSum {
     private static final int EXACT = 50;

@@ -14,9 +14,9 @@ import java.util.function.ToDoubleFunction;
  * Measures how reliable the verdicts are on a machine. Recorded forks of identical code are judged repeatedly, as if they were new
  * comparisons.
  *
- * <p>A replayed comparison draws random blocks from the recording, with replacement. It takes as many blocks as fit into ten minutes. In each
- * block, one of the two identical arms is chosen at random as A. A slowdown is simulated in one of two ways. The first way increases the times
- * of B in one benchmark. The second way uses the forks of the third arm as B; that arm was really slower.
+ * <p>A replayed comparison draws random blocks from the recording, with replacement. It takes as many blocks as fit into ten minutes. In
+ * each block, one of the two identical arms is chosen at random as A. A slowdown is simulated in one of two ways. The first way increases
+ * the times of B in one benchmark. The second way uses the forks of the third arm as B; that arm ran with a real, artificial slowdown.
  */
 public final class Replay {
     /** One of the two identical arms of a recording. */
@@ -109,7 +109,7 @@ public final class Replay {
         return compare(count, ARM_SAME, slowdown, question);
     }
 
-    /** Compares the code with the slower arm. */
+    /** Compares one of the identical arms with the arm that was slowed down. */
     public List<List<Verdict>> compareSlowed(final int count, final Question question) {
         return compare(count, ARM_SLOW, 1, question);
     }

@@ -15,9 +15,9 @@ final class SharedSpeed {
     private SharedSpeed() {}
 
     /**
-     * Returns whether the forks form two groups because the machine ran at two speeds. If the forks themselves caused the groups, the two forks
-     * of a pair would often be in different groups. This method counts those mixed pairs. If their number is less than half of the number
-     * expected by chance, the machine is the cause.
+     * Returns whether the times of the forks form a fast group and a slow group because the machine ran at two speeds. If the cause were
+     * inside each fork, the two forks of a pair would often be in different groups. This method counts those mixed pairs. If their number
+     * is less than half of the number expected by chance, the machine is the cause.
      */
     static boolean madeGroups(final ForkPairs pairs, final Metric metric) {
         final double[] ratios = pairs.logRatios(metric);

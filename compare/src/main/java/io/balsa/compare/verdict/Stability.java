@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * Checks the forks of two arms. It finds defects that make a verdict impossible. It also creates remarks, which do not affect the verdict.
+ * Checks the forks of two arms. It finds defects of the measurement that make a verdict impossible. It also creates remarks, which do not
+ * affect the verdict.
  */
 final class Stability {
     private Stability() {}
@@ -24,7 +25,8 @@ final class Stability {
      * Returns the reasons why these forks allow no verdict; empty if there are none.
      *
      * <p>Code becomes faster while it warms up. This is not a problem if both arms warm up equally. But if the effect differs between the
-     * two halves of the measurement, the forks were still warming up. This difference must be significant, and larger than the margin.
+     * two halves of the measurement, the forks were still warming up. This counts as a defect only if the difference is significant and
+     * larger than the margin.
      */
     static List<String> defects(final ForkPairs pairs, final double margin) {
         final double[] trends = IntStream.range(0, pairs.armA().size())

@@ -39,7 +39,7 @@ public record Verdict(
                 : new Verdict(key, Outcome.UNSTABLE, metric, estimate, twin, band, null, joined(defects, reasons));
     }
 
-    /** Returns a copy with the number of missing forks, and with further remarks. */
+    /** Returns a copy with the number of additional forks that are needed, and with further remarks. */
     Verdict with(final @Nullable Integer more, final List<String> remarks) {
         return new Verdict(key, outcome, metric, estimate, twin, band, more, joined(reasons, remarks));
     }

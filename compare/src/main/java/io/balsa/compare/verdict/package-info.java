@@ -14,10 +14,11 @@
  *     UNSTABLE              there are too few forks, or the effect changes during the measurement
  * </pre>
  *
- * <p><b>The error rates.</b> If the code is identical, the probability that any benchmark is reported as slower is at most 2.5%. If the code is
- * slower by more than the margin, the probability that it passes is at most 2.5%. With many benchmarks, {@link io.balsa.compare.verdict.Gate}
- * uses Holm's adjustment so that the rate for identical code still holds. If a comparison is continued, it is judged again. Each judgement is
- * called a look, and has half the error rate of the previous look. The total error rate of all looks is at most 5%.
+ * <p><b>The error rates.</b> If the code is identical, the probability that any benchmark is reported as slower is at most 2.5%. If the
+ * code is slower by more than the margin, the probability that it passes is at most 2.5%. With many benchmarks,
+ * {@link io.balsa.compare.verdict.Gate} uses Holm's adjustment so that the limit of 2.5% for identical code still holds. If a comparison is
+ * continued, it is judged again. Each judgement is called a look, and has half the error rate of the previous look. The total error rate of
+ * all looks is at most 5%.
  *
  * <p><b>The interval.</b> Each fork is one measurement. Iterations in one JVM share its compiled code and its heap, so they are not independent.
  * See Georges, Buytaert, Eeckhout 2007, "Statistically rigorous Java performance evaluation", and Kalibera and Jones 2013, "Rigorous
@@ -25,10 +26,10 @@
  *
  * <p>Two forks, one of each arm, run at the same time, and their iterations take turns in random order. They form a pair
  * ({@link io.balsa.compare.verdict.ForkPairs}). Each pair gives one number, the logarithm of the ratio of their times. On a shared machine,
- * other processes, heat and drift change the times far more than a typical regression. But they change both forks of a pair. The remaining noise
- * favours neither arm, because the order is random. So with identical code, the logarithm is positive or negative with equal probability.
- * {@link io.balsa.compare.verdict.SignedRank} needs no other assumption. Because it uses ranks, a single extreme fork has little influence. No
- * fork is removed; outliers are only labelled ({@link io.balsa.compare.verdict.Outliers}).
+ * other processes, heat and drift change the times far more than a typical regression. But they change both forks of a pair. The remaining
+ * noise is equally likely to slow down either arm, because the order is random. So with identical code, the logarithm is positive or
+ * negative with equal probability. {@link io.balsa.compare.verdict.SignedRank} needs no other assumption. Because it uses ranks, a single
+ * extreme fork has little influence. No fork is removed; outliers are only labelled ({@link io.balsa.compare.verdict.Outliers}).
  *
  * <p><b>The compared values.</b> A {@link io.balsa.compare.verdict.Quantity} is compared. This is processor time if both arms compute all
  * the time, and otherwise wall time ({@link io.balsa.compare.verdict.Metric}). For benchmarks that sample operations, the

@@ -73,7 +73,7 @@ public final class BoltBucket {
         length = BoltFile.PAGE_HEADER_LENGTH;
     }
 
-    /** Writes the rest of the bucket. */
+    /** Writes the remaining entries and the branch pages of the bucket. */
     public void finish() throws IOException {
         if (!elements.isEmpty() || leaves.isEmpty()) {
             endLeaf();

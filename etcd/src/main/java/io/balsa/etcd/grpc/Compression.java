@@ -15,8 +15,8 @@ final class Compression {
     private Compression() {}
 
     /**
-     * Returns the original bytes of a request. Decompression stops after the given number of bytes, because a short request can become very
-     * long.
+     * Returns the original bytes of a request. Decompression stops after the given number of bytes, because a short compressed request can
+     * expand to a very large size.
      *
      * @throws io.grpc.StatusRuntimeException if the headers do not name gzip, or the request is damaged
      */

@@ -47,7 +47,7 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
     /**
      * Headers above this length close the connection. Shorter headers are decoded even if their call is rejected, because later headers may
-     * refer to them.
+     * refer to them through the HPACK table.
      */
     private static final int MAX_DECODED_HEADER_BYTES = 128 << 10;
 
@@ -55,8 +55,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private static final int FIELD_OVERHEAD_BYTES = 32;
 
     /**
-     * A client with more unread bytes than this is disconnected. Only control frames, such as answers to pings, can reach this limit. The
-     * answers of calls are held back until the client reads.
+     * A client with more unread bytes than this is disconnected. Only control frames, such as answers to pings, can reach this limit,
+     * because the answers of calls are held back until the client reads.
      */
     private static final int MAX_UNREAD_BYTES = 4 << 20;
 
@@ -96,8 +96,9 @@ final class GrpcConnection extends ByteToMessageDecoder {
     }
 
     /**
-     * Requests a sweep, which checks the streams for stalled calls. Does nothing if an earlier sweep has not run yet. While this thread is
-     * blocked, no stream can make progress. So several queued sweeps would end the calls of healthy clients.
+     * Requests a sweep, which checks the streams for stalled calls. Does nothing if an earlier sweep has not run yet. While the
+     * connection's thread is blocked, no stream can make progress. If several sweeps queued up meanwhile, they would treat the calls of
+     * healthy clients as stalled.
      */
     void requestSweep() {
         if (isSweepRequested.compareAndSet(false, true)) {
@@ -298,7 +299,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
         @Override
         public void onRstStreamRead(final ChannelHandlerContext context, final int id, final long error) {
-            // If a call is cancelled early, some clients reset its stream although they have never opened it.
+            // The stream may be unknown: if a call is cancelled early, some clients reset its stream although they have
+            // never opened it.
             final GrpcStream stream = streams.get(id);
             if (stream != null) {
                 stream.cancel();

@@ -10,14 +10,14 @@ import java.util.function.Function;
 /**
  * Serves gRPC on connections.
  *
- * <p>The memory for messages is limited. If it is used up, long requests are rejected. An answer is then sent only if its client can
- * receive it at once. When half of the memory is used, {@link #sweep} ends the stalled calls that hold memory. A call is stalled if its
- * client makes no progress.
+ * <p>The memory for messages is limited. If it is used up, long requests are rejected. While it is used up, an answer is sent only if its
+ * client can receive it at once. When half of the memory is used, {@link #sweep} ends the stalled calls that hold memory. A call is stalled
+ * if its client makes no progress.
  *
  * <p>Threading: any thread.
  */
 public final class GrpcServer {
-    /** Event that closes a connection. */
+    /** Netty user event that tells a connection to close. */
     static final Object STOP = new Object();
 
     private static final int STOP_TIMEOUT_S = 1;

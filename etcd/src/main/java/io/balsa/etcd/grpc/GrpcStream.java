@@ -52,7 +52,7 @@ public final class GrpcStream {
         /** The client will send no more requests. */
         void onLastRequest();
 
-        /** {@link #isReady} has returned false, and may be true now. */
+        /** Called after {@link #isReady} has returned false, when it may be true again. */
         void onReady();
 
         /** The call has ended without {@link #end}, for example because the client has cancelled it. */
@@ -81,7 +81,7 @@ public final class GrpcStream {
     /** Length of all unsent answers, including the answers that are on their way to the thread of the connection. */
     private final AtomicLong unsentBytes = new AtomicLong();
 
-    /** Flow-control window of this stream in bytes, not counting the initial window. */
+    /** Flow-control window of this stream minus the initial window, in bytes. Window updates increase it, and sent bytes decrease it. */
     private final AtomicLong addedWindowBytes = new AtomicLong();
 
     private boolean isStarted;
@@ -164,7 +164,7 @@ public final class GrpcStream {
             return true;
         }
         isReadyAwaited = true;
-        // Check again: the thread of the connection may have sent everything before it saw the flag.
+        // Check again: the thread of the connection may have sent everything before it saw isReadyAwaited.
         return hasRoom(bytes);
     }
 
@@ -270,8 +270,8 @@ public final class GrpcStream {
      * revision that it has reached.
      */
     void sweep() {
-        // Count a sweep only if the client causes the delay. If this thread is busy, several sweeps may run before the
-        // stream's next turn.
+        // Count this sweep as a sign of a stalled call only if the client causes the delay. If this thread is busy,
+        // several sweeps may run before the stream's next turn.
         final boolean isHeldUp = queuedBytes > 0 && !connection.scheduler.canSend(this);
         final boolean isInTheWay =
                 (isHeldUp && room.isScarce()) || (requests.isWithinMessage() && server.requests.isScarce());
@@ -282,7 +282,8 @@ public final class GrpcStream {
         if (stillSweeps > MOST_STILL_SWEEPS) {
             reset(Http2Error.INTERNAL_ERROR);
         } else {
-            // If there is still no memory for an answer, the failed check triggers another sweep.
+            // If there is still no memory for an answer, this call marks the memory as full, so the server runs another
+            // sweep.
             tellIfReady();
         }
     }

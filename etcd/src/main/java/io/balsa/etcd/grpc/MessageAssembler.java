@@ -76,8 +76,8 @@ final class MessageAssembler {
     }
 
     /**
-     * Stops counting the memory of a complete request after the given number of sweeps. By then, the node has passed the request to the
-     * store.
+     * Stops counting the memory of a complete request after the given number of sweeps. By then, the gateway has passed the request to the
+     * store and no longer keeps it.
      */
     void age(final int mostSweeps) {
         if (!isWithinMessage() && ++sweepsSinceComplete > mostSweeps) {

@@ -41,7 +41,7 @@ final class MessageRoom {
         return isFull;
     }
 
-    /** Returns whether a check has found the memory full since the last call. */
+    /** Returns whether a check has found the memory full since the last call of this method. */
     boolean takeWasFull() {
         return wasFull.getAndSet(false);
     }

@@ -36,7 +36,10 @@ final class SendScheduler implements Runnable {
         schedule();
     }
 
-    /** Returns whether a stream waits only for this thread, and not for its client. */
+    /**
+     * Returns whether the flow-control windows and the socket let a stream send now. If so, it waits only for the connection's thread, not
+     * for its client.
+     */
     boolean canSend(final GrpcStream stream) {
         return stream.sendableBytes() > 0 && windowBytes > 0 && channel.isWritable();
     }

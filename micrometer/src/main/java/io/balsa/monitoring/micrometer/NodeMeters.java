@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * new NodeMeters(node).bindTo(registry);
  * }</pre>
  *
- * <p>Micrometer's names use dots, and do not contain the unit. So {@code balsa_state_age_seconds} becomes {@code balsa.state.age}, with the unit
- * seconds. A registry for Prometheus restores the original name. Each meter has the id of its node as the tag {@code node_id}.
+ * <p>Micrometer's names use dots, and do not contain the unit. So {@code balsa_state_age_seconds} becomes {@code balsa.state.age}, with the
+ * unit seconds. A registry for Prometheus converts the name back to the form with underscores and unit. Each meter has the id of its node
+ * as the tag {@code node_id}.
  *
  * <p>Micrometer cannot import an existing histogram. So {@code balsa_commit_seconds} becomes a timer and several gauges. The timer
  * {@code balsa.commit} has the count and the sum. Each gauge {@code balsa.commit.histogram} has the cumulative count of one bucket. Its tag
@@ -86,7 +87,7 @@ public final class NodeMeters implements MeterBinder {
         }
     }
 
-    /** Returns the name without its unit and without {@code _total}, which a registry for Prometheus adds. */
+    /** Returns the name without its unit and without {@code _total}. A registry for Prometheus adds both suffixes again. */
     private static String nameOf(final Metric metric) {
         final String unit = unitOf(metric.name());
         final String name = withoutEnd(metric.name(), TOTAL);

@@ -98,8 +98,8 @@ record Benchmark(
     }
 
     /**
-     * Returns the median over the forks, in the unit of the record. The value of a fork is the median of its iterations. The result is NaN if
-     * there are no forks.
+     * Returns the median over the forks, in the unit in which the times were recorded. The value of a fork is the median of its iterations.
+     * The result is NaN if there are no forks.
      */
     static double median(final List<ForkRecord> forks, final Metric metric) {
         return Median.withDefaults()
@@ -108,7 +108,10 @@ record Benchmark(
                         .toArray());
     }
 
-    /** Returns one arm's value for a verdict: a time or a percentile, in the unit of the record. The result is empty if the value is unknown. */
+    /**
+     * Returns one arm's value for a verdict: a time or a percentile, in the unit in which the times were recorded. The result is empty if
+     * the value is unknown.
+     */
     OptionalDouble level(final Verdict verdict, final List<ForkRecord> arm) {
         if (arm.isEmpty()) {
             return OptionalDouble.empty();
@@ -123,7 +126,7 @@ record Benchmark(
                 : OptionalDouble.empty();
     }
 
-    /** Returns whether there are forks, and all of them have latencies. */
+    /** Returns whether there is at least one fork, and all forks have recorded the latencies of single operations. */
     static boolean hasLatencies(final List<ForkRecord> forks) {
         return !forks.isEmpty() && forks.stream().allMatch(fork -> fork.histogram() != null);
     }

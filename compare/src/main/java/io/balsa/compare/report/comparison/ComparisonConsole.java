@@ -12,7 +12,7 @@ import java.util.Locale;
 public final class ComparisonConsole {
     private ComparisonConsole() {}
 
-    /** Renders the tables and the reasons for unclear verdicts. The summary comes last, so that it is visible in the terminal. */
+    /** Renders the tables and the reasons for unclear verdicts. The summary comes last, so that it does not scroll out of the terminal. */
     public static String render(final SavedComparison comparison) {
         final ComparisonRecord record = comparison.record();
         final ComparisonTables tables = new ComparisonTables(comparison);
@@ -39,7 +39,7 @@ public final class ComparisonConsole {
                 .forEach(remark -> text.append("REMARK: ").append(remark).append('\n'));
         final Summary summary = Summary.of(comparison);
         text.append('\n').append(summary.standing()).append(": ");
-        if (summary.standing() != Standing.CANNOT_TELL) { // The overall result already contains the answer.
+        if (summary.standing() != Standing.CANNOT_TELL) { // CANNOT_TELL already says what the answer would.
             text.append(summary.answer().toLowerCase(Locale.ROOT)).append("; ");
         }
         text.append(summary.counts());

@@ -18,8 +18,8 @@ import org.apache.commons.statistics.descriptive.Median;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the data for a benchmark's charts, which the page's script draws. These are the charts that have many lines, or span the whole
- * comparison.
+ * Creates the data for a benchmark's charts, which the page's script draws. The script draws only the charts that have many lines, or that
+ * span the whole comparison.
  */
 final class ForkCharts {
     private static final String COLOR_A = "--s0";

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param standing the overall result
  * @param answer the answer to whether B is slower, as the start of a sentence
  * @param counts number of verdicts by outcome, in words
- * @param worst the most important benchmark, in words
+ * @param worst a description of the benchmark with the worst verdict
  * @param next what the user should do, one step per line; never empty
  */
 public record Summary(Standing standing, String answer, String counts, String worst, List<String> next) {

@@ -12,7 +12,7 @@ record TimeUnit(String name, double divisor) {
     private static final double MANY = 1e4;
     private static final double PER_STEP = 1e3;
 
-    /** Returns the unit of the record, or a larger unit if a typical time would have many digits. */
+    /** Returns the unit in which the times were recorded, or a larger unit if a typical time would have many digits. */
     static TimeUnit of(final String recorded, final double typical) {
         if (!recorded.startsWith("ns") || !(typical >= MANY)) {
             return new TimeUnit(recorded, 1);
@@ -23,12 +23,12 @@ record TimeUnit(String name, double divisor) {
                 : new TimeUnit("µs" + per, PER_STEP);
     }
 
-    /** Returns a recorded time in this unit. */
+    /** Converts a recorded time to this unit. */
     double of(final double recorded) {
         return recorded / divisor;
     }
 
-    /** Returns a recorded time with this unit. */
+    /** Formats a recorded time as text, followed by the name of this unit. */
     String text(final double recorded) {
         return Format.digits(of(recorded)) + " " + name;
     }

@@ -9,7 +9,7 @@ import io.balsa.compare.verdict.Percent;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the figures of a comparison for people. */
+/** Formats the figures of a comparison for display. */
 public final class Words {
     /** Text for an unknown value. */
     static final String NONE = "-";
@@ -44,7 +44,7 @@ public final class Words {
         return effect(estimate) + ", " + confidence(estimate.confidence()) + " " + interval(estimate);
     }
 
-    /** Returns a percentage on an axis. */
+    /** Formats a percentage for an axis label. */
     public static String tick(final double percent) {
         if (percent == 0) {
             return "0";
@@ -57,12 +57,12 @@ public final class Words {
         return Format.digits(time).replaceAll("\\.0+$", "").replaceAll("(\\.\\d*?)0+$", "$1");
     }
 
-    /** Returns a probability. Small values use exponents, so they are not rounded to 0. */
+    /** Formats a probability. Small values use exponents, so they are not rounded to 0. */
     static String p(final double p) {
         return p < 0.001 ? String.format(Locale.ROOT, "%.0e", p) : String.format(Locale.ROOT, "%.3f", p);
     }
 
-    /** Returns bytes per operation. */
+    /** Formats a number of bytes per operation. */
     static String bytes(final double bytes) {
         return Format.digits(bytes) + " B/op";
     }

@@ -103,7 +103,7 @@ public final class HistoryPage {
         int place = 0;
         for (final Point point : history.points()) {
             if (!point.isJoined()) {
-                places.add(place + 0.5); // An empty point interrupts the line.
+                places.add(place + 0.5); // An empty point leaves a gap in the chart's line.
                 values.add(null);
                 upper.add(null);
                 lower.add(null);

@@ -21,7 +21,7 @@ public final class HistoryTables {
 
     private static final String NONE = "-";
 
-    /** A change by more than this factor is shown as an absolute difference. */
+    /** A change by more than this factor is shown as an absolute difference, not in percent. */
     private static final double MOST = Math.log(100);
 
     private HistoryTables() {}
