@@ -235,6 +235,9 @@ final class AuthService {
         if (!newestRights().rights().isEnabled()) {
             throw EtcdError.AUTH_NOT_ENABLED.exception();
         }
+        if (request.name().isEmpty()) {
+            throw EtcdError.AUTH_FAILED.exception();
+        }
         final byte[] token = KvLogin.token(
                 command -> access.command(command).join(),
                 query -> access.query(query, ReadMode.LINEARIZABLE).join(),

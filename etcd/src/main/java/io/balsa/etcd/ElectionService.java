@@ -115,6 +115,7 @@ final class ElectionService {
         if (leader == null) {
             throw unknown("\"leader\" field must be provided");
         }
+        TxnChecks.checkKey(leader.key());
         return new Locks.ClientKey(leader.key(), leader.lease(), leader.rev());
     }
 

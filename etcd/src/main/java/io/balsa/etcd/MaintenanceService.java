@@ -113,14 +113,14 @@ final class MaintenanceService {
     }
 
     private CompletableFuture<HashKvResponse> hash(final StoreAccess access, final HashKvRequest request) {
-        return contentHash(access, request.revision())
-                .thenCombine(
-                        state(),
-                        (result, state) -> new HashKvResponse(
-                                headers.at(state.revision()),
-                                result.hash(),
-                                state.compactedRevision(),
-                                result.revision()));
+        return contentHash(access, request.revision()).thenCombine(state(), (result, state) -> {
+            // etcd can still read the revision of its last compaction, but refuses to hash it.
+            if (request.revision() > 0 && request.revision() == state.compactedRevision()) {
+                throw EtcdError.COMPACTED.exception();
+            }
+            return new HashKvResponse(
+                    headers.at(state.revision()), result.hash(), state.compactedRevision(), result.revision());
+        });
     }
 
     private StatusResponse status(final KvState state) {

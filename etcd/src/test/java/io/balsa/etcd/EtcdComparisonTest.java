@@ -24,6 +24,14 @@ final class EtcdComparisonTest {
     /** Runs out while the test runs. */
     private static final Pattern TTL = Pattern.compile("(?m)^TTL: \\d+");
 
+    /** Fields that describe the server, and not its data. */
+    private static final Pattern SERVER = Pattern.compile(
+            "(?m)^ *(ID|name|peerURLs|clientURLs|version|dbSize|dbSizeInUse|leader|raft\\w+|hash|token): .*");
+    /** Fields that only one server has: alarms in the status, and the revision of a hash. */
+    private static final Pattern EXTRA = Pattern.compile("(?m)^(errors: .*alarm:NOSPACE.*|4: \\d+)\n");
+
+    private static final Pattern KNOWN_HEADER = Pattern.compile("(?s)^header \\{.*?\n}\n");
+    private static final Pattern ERROR_CODE = Pattern.compile("^[A-Z_]+: ");
     private static final Pattern REVISION = Pattern.compile("revision: (\\d+)");
 
     @TempDir
@@ -62,16 +70,13 @@ final class EtcdComparisonTest {
             final WatchLog expectedEvents = WatchLog.start(etcd);
             final WatchLog events = WatchLog.start(other);
             for (int i = 0; i < count; i++) {
-                final Call<?, ?> call = calls.next();
-                final String expected = etcd.send(call);
-                assertThat(comparable(call, other.send(call)))
-                        .as("seed=%d, request=%d: %s", seed, i, call)
-                        .isEqualTo(comparable(call, expected));
+                final String expected = compare(etcd, other, calls.next(), "seed=" + seed + ", request=" + i);
                 final Matcher revision = REVISION.matcher(expected);
                 if (revision.find()) {
                     calls.onRevision(Long.parseLong(revision.group(1)));
                 }
             }
+            compare(etcd, other, calls.disarm(), "seed=" + seed);
             for (final ApiClient client : List.of(etcd, other)) {
                 client.kv().put(PutRequest.newBuilder().setKey(WatchLog.LAST).build());
                 client.kv()
@@ -80,10 +85,19 @@ final class EtcdComparisonTest {
                                 .build());
             }
             assertThat(events.await()).as("seed=%d", seed).isEqualTo(expectedEvents.await());
+            RandomCalls.logins().forEach(call -> compare(etcd, other, call, "seed=" + seed));
         }
     }
 
-    /** Removes what may differ: ids, remaining times, and the order of leases and their keys. */
+    /** Sends a request to both servers, and returns the answer of etcd. */
+    private static String compare(
+            final ApiClient etcd, final ApiClient other, final Call<?, ?> call, final String place) {
+        final String expected = etcd.send(call);
+        assertThat(comparable(call, other.send(call))).as("%s: %s", place, call).isEqualTo(comparable(call, expected));
+        return expected;
+    }
+
+    /** Removes ids, remaining times, the order of leases and their keys, and the differences that docs/etcd.md names. */
     private static String comparable(final Call<?, ?> call, final String answer) {
         final String text = OWN.matcher(answer).replaceAll("own");
         return switch (String.valueOf(call.method().getBareMethodName())) {
@@ -94,6 +108,11 @@ final class EtcdComparisonTest {
                 Arrays.sort(lines);
                 yield String.join("\n", lines);
             }
+            case "MemberList", "Status", "HashKV", "Authenticate" ->
+                SERVER.matcher(EXTRA.matcher(text).replaceAll("")).replaceAll("$1");
+            case "Alarm", "Defragment" -> KNOWN_HEADER.matcher(text).replaceAll("");
+            case "Lock", "Unlock", "Campaign", "Proclaim", "Leader", "Resign" ->
+                ERROR_CODE.matcher(text).replaceAll("error: ");
             default -> text;
         };
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.UnknownFieldSet;
 import io.balsa.etcd.ApiClient.Call;
+import io.etcd.jetcd.api.AuthEnableRequest;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthRoleAddRequest;
 import io.etcd.jetcd.api.AuthRoleDeleteRequest;
@@ -17,6 +18,7 @@ import io.etcd.jetcd.api.AuthUserGetRequest;
 import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
 import io.etcd.jetcd.api.AuthUserListRequest;
 import io.etcd.jetcd.api.AuthUserRevokeRoleRequest;
+import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
@@ -33,6 +35,8 @@ import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +49,7 @@ final class RandomCalls {
     /** Names of users and roles. */
     private static final String[] NAMES = {"", "root", "ana", "ben"};
 
+    private static final String PASSWORD = "secret";
     private static final int LEASES = 5;
     private static final int LEASE_TTL_S = 10_000;
     private static final int COMPARE_LEASE = 4;
@@ -60,11 +65,17 @@ final class RandomCalls {
     private static final ByteString END = ByteString.copyFrom(new byte[1]);
 
     private final Random random;
+    private final RandomElections elections;
+    private final RandomMaintenance maintenance;
     /** Highest revision in an answer. Requests name revisions around it. */
     private long revision = 1;
+    /** Revision of the newest request for a compaction. */
+    private long compaction;
 
     RandomCalls(final long seed) {
         random = new Random(seed);
+        elections = new RandomElections(random);
+        maintenance = new RandomMaintenance(random);
     }
 
     /** Notes the revision of an answer. */
@@ -73,7 +84,11 @@ final class RandomCalls {
     }
 
     Call<?, ?> next() {
-        final int kind = random.nextInt(110);
+        // An alarm must end soon, because it stops most writes.
+        if (maintenance.hasAlarm() && random.nextInt(4) == 0) {
+            return maintenance.otherAlarm();
+        }
+        final int kind = random.nextInt(121);
         if (kind < 30) {
             return new Call<>(KVGrpc.getPutMethod(), put());
         } else if (kind < 55) {
@@ -81,15 +96,79 @@ final class RandomCalls {
         } else if (kind < 62) {
             return new Call<>(KVGrpc.getDeleteRangeMethod(), delete());
         } else if (kind < 84) {
-            return new Call<>(KVGrpc.getTxnMethod(), transaction(2));
+            // During an alarm, etcd still executes the puts of nested transactions.
+            return new Call<>(KVGrpc.getTxnMethod(), transaction(maintenance.hasAlarm() ? 0 : 2));
         } else if (kind < 85) {
+            compaction = oldRevision();
             final CompactionRequest request = CompactionRequest.newBuilder()
-                    .setRevision(oldRevision())
+                    .setRevision(compaction)
                     .setPhysical(random.nextBoolean())
                     .build();
             return new Call<>(KVGrpc.getCompactMethod(), request);
+        } else if (kind < 100) {
+            return lease(kind);
+        } else if (kind < 110) {
+            return rights(kind);
+        } else if (kind < 116) {
+            return elections.next(revision, 1 + random.nextInt(LEASES - 1));
+        } else if (kind < 120) {
+            return maintenance.next(random.nextInt(3) == 0 ? compaction : oldRevision());
         }
-        return kind < 100 ? lease(kind) : rights(kind);
+        return login(name(), PASSWORD);
+    }
+
+    /** Returns the request that lets the servers accept all writes again. */
+    Call<?, ?> disarm() {
+        return maintenance.disarm();
+    }
+
+    /** Returns requests that enable users, and then log in with right and wrong passwords. Later requests would need a token. */
+    static List<Call<?, ?>> logins() {
+        final List<Call<?, ?>> calls = new ArrayList<>(List.of(
+                addUser("root"),
+                addRole("root"),
+                grantRole("root", "root"),
+                new Call<>(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance()),
+                login("root", "wrong"),
+                login("root", ""),
+                login("unknown", PASSWORD)));
+        for (final String name : NAMES) {
+            calls.add(login(name, PASSWORD));
+        }
+        return calls;
+    }
+
+    private static Call<?, ?> login(final String user, final String password) {
+        return new Call<>(
+                AuthGrpc.getAuthenticateMethod(),
+                AuthenticateRequest.newBuilder()
+                        .setName(user)
+                        .setPassword(password)
+                        .build());
+    }
+
+    private static Call<?, ?> addUser(final String user) {
+        return new Call<>(
+                AuthGrpc.getUserAddMethod(),
+                AuthUserAddRequest.newBuilder()
+                        .setName(user)
+                        .setPassword(PASSWORD)
+                        .build());
+    }
+
+    private static Call<?, ?> addRole(final String role) {
+        return new Call<>(
+                AuthGrpc.getRoleAddMethod(),
+                AuthRoleAddRequest.newBuilder().setName(role).build());
+    }
+
+    private static Call<?, ?> grantRole(final String user, final String role) {
+        return new Call<>(
+                AuthGrpc.getUserGrantRoleMethod(),
+                AuthUserGrantRoleRequest.newBuilder()
+                        .setUser(user)
+                        .setRole(role)
+                        .build());
     }
 
     private Call<?, ?> lease(final int kind) {
@@ -123,13 +202,7 @@ final class RandomCalls {
         final String user = name();
         final String role = name();
         return switch (kind) {
-            case 100 ->
-                new Call<>(
-                        AuthGrpc.getUserAddMethod(),
-                        AuthUserAddRequest.newBuilder()
-                                .setName(user)
-                                .setPassword("secret")
-                                .build());
+            case 100 -> addUser(user);
             case 101 ->
                 random.nextBoolean()
                         ? new Call<>(
@@ -146,13 +219,7 @@ final class RandomCalls {
                 random.nextBoolean()
                         ? new Call<>(AuthGrpc.getUserListMethod(), AuthUserListRequest.getDefaultInstance())
                         : new Call<>(AuthGrpc.getRoleListMethod(), AuthRoleListRequest.getDefaultInstance());
-            case 104 ->
-                new Call<>(
-                        AuthGrpc.getUserGrantRoleMethod(),
-                        AuthUserGrantRoleRequest.newBuilder()
-                                .setUser(user)
-                                .setRole(role)
-                                .build());
+            case 104 -> grantRole(user, role);
             case 105 ->
                 new Call<>(
                         AuthGrpc.getUserRevokeRoleMethod(),
@@ -160,10 +227,7 @@ final class RandomCalls {
                                 .setName(user)
                                 .setRole(role)
                                 .build());
-            case 106 ->
-                new Call<>(
-                        AuthGrpc.getRoleAddMethod(),
-                        AuthRoleAddRequest.newBuilder().setName(role).build());
+            case 106 -> addRole(role);
             case 107 ->
                 new Call<>(
                         AuthGrpc.getRoleGetMethod(),

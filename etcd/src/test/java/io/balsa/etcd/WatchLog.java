@@ -28,7 +28,7 @@ final class WatchLog implements StreamObserver<WatchResponse> {
     static WatchLog start(final ApiClient client) throws InterruptedException {
         final WatchLog log = new WatchLog();
         final StreamObserver<WatchRequest> requests = client.watch(log);
-        create(requests, from("a"));
+        create(requests, from("A"));
         create(requests, from("b").setPrevKv(true).setStartRevision(1));
         create(requests, from("a/2").addFilters(FilterType.NOPUT).setPrevKv(true));
         create(requests, from("a").addFilters(FilterType.NODELETE));
