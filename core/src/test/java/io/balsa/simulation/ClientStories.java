@@ -4,20 +4,23 @@ import static io.balsa.client.ResponseStatus.OK;
 import static io.balsa.client.ResponseStatus.OUTCOME_UNKNOWN;
 import static io.balsa.simulation.StoryClients.HOST;
 import static io.balsa.simulation.StoryClients.SHORT_BYTES;
+import static io.balsa.simulation.StoryCluster.MOMENT_MS;
 
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.PipelinedClient;
 import io.balsa.node.NodeSetting;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** Stories in which a real client uses the cluster. {@link StoryClients#check} judges the commands at the end of each one. */
 final class ClientStories {
     private static final String CALLERS_PROPERTY = "the mistake of one caller does not affect others";
+    private static final String DEADLINE_PROPERTY = "a call ends at its deadline";
 
-    /** Time for a few round trips, less than an election timeout. */
-    private static final int MOMENT_MS = 30;
     /** Longer than the client's connect timeout. */
     private static final int WHILE_MS = 600;
     /** Longer than the client needs to give up two silent connections. */
@@ -38,7 +41,7 @@ final class ClientStories {
     static void callbackBlocks(final StoryCluster cluster) {
         final StoryClients clients = new StoryClients(cluster);
         begin(cluster);
-        final BalsaClient client = clients.openInside(1);
+        final BalsaClient client = clients.openInside(1, ClientConfig.builder());
 
         final CompletableFuture<byte[]> blocked = client.commandAsync(clients.newCommand(SHORT_BYTES))
                 .thenApply(response -> client.command(clients.newCommand(SHORT_BYTES)));
@@ -54,7 +57,7 @@ final class ClientStories {
     static void callerPassesNull(final StoryCluster cluster) {
         final StoryClients clients = new StoryClients(cluster);
         begin(cluster);
-        final BalsaClient client = clients.openInside(1);
+        final BalsaClient client = clients.openInside(1, ClientConfig.builder());
         final CompletableFuture<byte[]> earlier = client.commandAsync(clients.newCommand(SHORT_BYTES));
         cluster.pass(cluster.random().between(0, MOMENT_MS));
 
@@ -64,6 +67,32 @@ final class ClientStories {
         awaitAnswer(cluster, earlier);
         awaitAnswer(cluster, client.commandAsync(clients.newCommand(SHORT_BYTES)));
         cluster.await("the call with null fails", mistake::isCompletedExceptionally);
+        clients.check();
+    }
+
+    /** The leader loses its majority, and more calls arrive than the client's queue holds. No call may wait for the deadline of a later one. */
+    static void callsWaitForAPlace(final StoryCluster cluster) {
+        final StoryClients clients = new StoryClients(cluster);
+        begin(cluster);
+        final BalsaClient client = clients.openInside(
+                1, ClientConfig.builder().maxOutstanding(1).requestTimeout(Duration.ofMillis(WHILE_MS)));
+        awaitAnswer(cluster, client.commandAsync(clients.newCommand(SHORT_BYTES)));
+        cluster.connectOnly(1);
+
+        final List<CompletableFuture<Long>> durationsMs = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            final long startNs = cluster.nowNs();
+            durationsMs.add(client.commandAsync(clients.newCommand(SHORT_BYTES))
+                    .handle((response, failure) ->
+                            Duration.ofNanos(cluster.nowNs() - startNs).toMillis()));
+            cluster.pass(cluster.random().between(0, WHILE_MS / 4));
+        }
+
+        for (final CompletableFuture<Long> durationMs : durationsMs) {
+            cluster.await("the call has a result", durationMs::isDone);
+            final long ms = durationMs.join();
+            SimViolation.require(ms <= WHILE_MS + MOMENT_MS, DEADLINE_PROPERTY, "timeoutMs=%d, ms=%d", WHILE_MS, ms);
+        }
         clients.check();
     }
 

@@ -1,5 +1,9 @@
 package io.balsa.simulation;
 
+import static io.balsa.simulation.StoryCluster.MANY;
+import static io.balsa.simulation.StoryCluster.MOMENT_MS;
+import static io.balsa.simulation.StoryNode.TIMEOUT_MS;
+
 import io.balsa.disk.IoFault;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
@@ -20,10 +24,6 @@ import java.util.stream.IntStream;
 final class DiskStories {
     private static final int[] ALL = {1, 2, 3, 4, 5};
     private static final int MAJORITY = 3;
-    /** After this many entries, each node has a new snapshot, and has deleted the entries before them. */
-    private static final int MANY = 5 * StoryNode.SNAPSHOT_ENTRIES / 2;
-    /** The shortest election timeout of a {@link StoryNode}. */
-    private static final int TIMEOUT_MS = 150;
     /** Time for several elections. */
     private static final int ELECTIONS_MS = 8 * TIMEOUT_MS;
     /** Each record of the file {@code peers} uses at least this many bytes. */
@@ -184,7 +184,7 @@ final class DiskStories {
             newer.forEach(newerId -> hold(cluster, id, newerId, true));
             start(cluster, Map.of(id, Objects.requireNonNull(copies.get(id))));
             if (i >= cutOffCount) {
-                cluster.pass(random.between(0, TIMEOUT_MS - 30));
+                cluster.pass(random.between(0, TIMEOUT_MS - MOMENT_MS));
                 hold(cluster, id, newer.get(random.below(newer.size())), false);
             }
             cluster.pass(random.between(0, TIMEOUT_MS));

@@ -1,5 +1,7 @@
 package io.balsa.simulation;
 
+import static io.balsa.simulation.StoryCluster.MOMENT_MS;
+
 import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.disk.SimDisk;
 import io.balsa.node.NodeSetting;
@@ -9,8 +11,6 @@ import java.util.stream.IntStream;
 
 /** Stories about a node that has no log yet. After each one, the cluster must agree again. */
 final class EmptyNodeStories {
-    /** Time for a few round trips and ticks, less than an election timeout. */
-    private static final int MOMENT_MS = 30;
     /** After this many entries, node 1 has one snapshot, and has deleted its first segment. */
     private static final int ENTRIES = 3 * StoryNode.SNAPSHOT_ENTRIES / 2;
     /** {@link #ENTRIES} of this length fit into one message. */

@@ -19,9 +19,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** {@link Stories} in which a single message of a member is wrong or late. */
 final class MessageStories {
     /** Time for an election and a commit, less than an election timeout. */
-    private static final int MOMENT_MS = 60;
+    private static final int TAKEOVER_MS = 2 * StoryCluster.MOMENT_MS;
     /** In this time, each node reports how much of the log it has, and a leader without a majority steps down. */
-    private static final int TWO_TIMEOUTS_MS = 320;
+    private static final int TWO_TIMEOUTS_MS = 2 * StoryNode.TIMEOUT_MS + 20;
 
     private static final long DELAY_NS = 500_000_000L;
 
@@ -36,7 +36,7 @@ final class MessageStories {
         alterOnce(cluster, HeartbeatEncoder.TEMPLATE_ID, message -> new HeartbeatEncoder()
                 .wrap(message, PeerMessage.BLOCK_OFFSET)
                 .term(Long.MAX_VALUE));
-        cluster.pass(MOMENT_MS);
+        cluster.pass(TAKEOVER_MS);
 
         cluster.elect(2, 1, 3);
         cluster.commit(2, 1, 1, 3);
@@ -90,7 +90,7 @@ final class MessageStories {
         cluster.node(4).pause(Part.SYNCS);
         cluster.append(1, 1);
         final long index = leader.raft().lastIndex();
-        cluster.pass(MOMENT_MS);
+        cluster.pass(TAKEOVER_MS);
         // The end of the connection arrives even later. A reset would discard the unread acknowledgement.
         oldSockets.delayOutput(arrivalNs + DELAY_NS);
         forgetful.restartWith(copy);
@@ -100,7 +100,7 @@ final class MessageStories {
                 TWO_TIMEOUTS_MS,
                 () -> leader.raft().progressAt(4).matchIndex() == 0);
         cluster.await("the acknowledgement has arrived", () -> cluster.nowNs() > arrivalNs);
-        cluster.pass(MOMENT_MS);
+        cluster.pass(TAKEOVER_MS);
 
         SimViolation.require(
                 leader.raft().commitIndex() < index,
@@ -126,7 +126,7 @@ final class MessageStories {
         cluster.start(1, 2, 3, 4, 5);
         final long term = cluster.elect(1, 2, 3, 4, 5);
         cluster.commit(1, cluster.random().between(1, 20), 2, 3, 4, 5);
-        cluster.pass(MOMENT_MS);
+        cluster.pass(TAKEOVER_MS);
         final SimDisk copy = cluster.node(3).stop();
         cluster.start(3);
         cluster.connectOnly(1, 2, 3);
@@ -139,8 +139,8 @@ final class MessageStories {
         cluster.node(3).restartWith(copy);
         cluster.connectOnly(4, 3, 5);
         cluster.network().hold(1, 4, false);
-        cluster.await("node 4 campaigns", MOMENT_MS, () -> target.raft().term() > term);
-        cluster.pass(MOMENT_MS);
+        cluster.await("node 4 campaigns", TAKEOVER_MS, () -> target.raft().term() > term);
+        cluster.pass(TAKEOVER_MS);
         cluster.network().hold(1, 3, false);
         cluster.pass(TWO_TIMEOUTS_MS);
 

@@ -4,9 +4,11 @@ import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
 import io.balsa.kv.tools.VerifiedDirectory;
+import io.balsa.log.CutTail;
 import io.balsa.log.DataDirectory;
 import io.balsa.log.DirectoryInspector;
 import io.balsa.log.LogConfig;
+import io.balsa.log.LogRepair;
 import io.balsa.log.PeerIndexFile;
 import io.balsa.log.SegmentedLog;
 import io.balsa.node.NodeConfig;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Inspects or repairs the disk of a node while the node is stopped.
@@ -98,10 +101,26 @@ final class OfflineDirectory {
         return VerifiedDirectory.problems(copy(), config.dataDirectory());
     }
 
-    /** Repairs the log like {@code scripts/log repair}. It may only lose the damaged entries and the ones after them. */
-    void repairLog(final DamagedFile damaged, final Throwable complaint, final Checkers checkers) {
+    /** Returns what a start would remove from the end of the log, or null; changes nothing. */
+    @Nullable
+    CutTail cutTail() {
+        try (DataDirectory directory = open(copy());
+                SegmentedLog log = directory.openLog()) {
+            return log.recoveredEntries().cutTail();
+        }
+    }
+
+    /** Repairs the log like {@code scripts/log repair}. */
+    LogRepair.Outcome repair() {
         try (DataDirectory directory = open(disk)) {
-            directory.repairLog(VerifiedDirectory.newestSnapshot(copy(), config.dataDirectory()));
+            return directory.repairLog(VerifiedDirectory.newestSnapshot(copy(), config.dataDirectory()));
+        }
+    }
+
+    /** Repairs the log, which may only lose the damaged entries and the ones after them. */
+    void repairLog(final DamagedFile damaged, final Throwable complaint, final Checkers checkers) {
+        try {
+            repair();
         } catch (final RuntimeException e) {
             throw new SimViolation(
                     Ending.PROPERTY,

@@ -1,5 +1,7 @@
 package io.balsa.simulation;
 
+import static io.balsa.simulation.StoryCluster.MOMENT_MS;
+
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ForeignFrames;
 import io.balsa.client.PipelinedClient;
@@ -27,7 +29,6 @@ final class PortStories {
     private static final String KEEPS_CLIENTS = "a client that sends stays connected";
 
     private static final String CLIENT_HOST = "10.0.1.1";
-    private static final int MOMENT_MS = 30;
     private static final int SECOND_MS = 1_000;
     private static final int MOST_ACCEPTS_PER_SECOND = 10;
 

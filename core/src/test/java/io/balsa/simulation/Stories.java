@@ -1,5 +1,8 @@
 package io.balsa.simulation;
 
+import static io.balsa.simulation.StoryCluster.MANY;
+import static io.balsa.simulation.StoryCluster.MOMENT_MS;
+
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.WireFrame;
 import io.balsa.codec.sbe.peer.IndexReportEncoder;
@@ -26,11 +29,6 @@ import javax.net.ssl.TrustManager;
 
 /** Orders of events that need too many coincidences for random faults. After each one, the cluster must agree again. */
 final class Stories {
-    /** After this many entries, each node has a new snapshot, and has deleted the entries before them. */
-    private static final int MANY = 5 * StoryNode.SNAPSHOT_ENTRIES / 2;
-    /** Time for a few round trips, less than an election timeout. */
-    private static final int MOMENT_MS = 30;
-
     /** Three times as many as a node has places for handshakes. */
     private static final int GUESTS = 48;
     /** A ClientHello of TLS 1.3 without a key. A server needs no certificate to answer it: it asks for a key, and waits. */

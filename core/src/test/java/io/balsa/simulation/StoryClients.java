@@ -84,9 +84,9 @@ final class StoryClients implements ReplyHandler {
     }
 
     /** Starts the program with a client in the process of a node. */
-    BalsaClient openInside(final int nodeId) {
+    BalsaClient openInside(final int nodeId, final ClientConfig.Builder settings) {
         final ClientConfig config =
-                ClientConfig.of(cluster.node(nodeId).running().node());
+                settings.node(cluster.node(nodeId).running().node()).build();
         final SteppedCalls opened =
                 SteppedClients.calling(config, cluster::nowNs, cluster.tcp().join(HOST, program));
         calls = opened;

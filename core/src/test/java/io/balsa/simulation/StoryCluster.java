@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 final class StoryCluster {
     static final int SIZE = 5;
     static final String PROPERTY = "a story reaches its end";
+    /** After this many entries, each node has a new snapshot, and has deleted the entries before them. */
+    static final int MANY = 5 * StoryNode.SNAPSHOT_ENTRIES / 2;
+    /** Time for a few round trips, less than an election timeout. */
+    static final int MOMENT_MS = 30;
 
     private static final long ROUND_NS = 2_000_000;
     private static final long MILLI_NS = 1_000_000;
@@ -141,7 +145,11 @@ final class StoryCluster {
     }
 
     void append(final int leaderId, final long count, final int payloadBytes) {
-        final UnsafeBuffer entry = new UnsafeBuffer(new byte[payloadBytes]);
+        append(leaderId, count, new UnsafeBuffer(new byte[payloadBytes]));
+    }
+
+    /** Appends entries with a payload whose first bytes are overwritten. */
+    void append(final int leaderId, final long count, final UnsafeBuffer entry) {
         for (int i = 0; i < count; i++) {
             new SessionCloseEntryEncoder()
                     .wrapAndApplyHeader(entry, 0, new MessageHeaderEncoder())

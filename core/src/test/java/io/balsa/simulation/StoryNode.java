@@ -29,6 +29,8 @@ final class StoryNode {
     static final int PEER_PORT = 7_000;
     static final int CLIENT_PORT = 8_000;
     static final int SNAPSHOT_ENTRIES = 100;
+    /** The shortest election timeout. */
+    static final int TIMEOUT_MS = 150;
     /** With this election timeout, a leader without a majority stays for a second. */
     static final int PATIENT_TICKS = 100;
 
@@ -67,7 +69,7 @@ final class StoryNode {
                         .toArray(Member[]::new))
                 .dataDirectory(SimSettings.directoryOf(nodeId))
                 .threadingMode(ThreadingMode.INVOKER)
-                .set(NodeSetting.ELECTION_TICKS, 15)
+                .set(NodeSetting.ELECTION_TICKS, TIMEOUT_MS / NodeSetting.TICK_MS.defaultValue())
                 .set(NodeSetting.HEARTBEAT_TICKS, 3)
                 .set(NodeSetting.MAX_COMMAND_BYTES, 4 << 10)
                 .set(NodeSetting.MAX_RESPONSE_BYTES, 4 << 10)
@@ -106,7 +108,7 @@ final class StoryNode {
     void start() {
         seenIndex = 0;
         final StateMachine machine = machines.get();
-        node = SteppedNode.launch(environments.apply(disk), config.build(), machine, (id, reason) -> failure = reason);
+        node = SteppedNode.launch(environments.apply(disk), config(), machine, (id, reason) -> failure = reason);
     }
 
     /** Stops the node, and returns a copy of its disk. */
@@ -127,6 +129,10 @@ final class StoryNode {
     void use(final SimDisk other, final int ownerId) {
         disk = other;
         config.dataDirectory(SimSettings.directoryOf(ownerId));
+    }
+
+    NodeConfig config() {
+        return config.build();
     }
 
     SimDisk disk() {

@@ -28,6 +28,7 @@ final class StoryRun {
             new Story("leaders with different limits", ClientStories::limitsDifferBetweenLeaders),
             new Story("late copy of an abandoned command", ClientStories::abandonedCommandArrivesLate),
             new Story("command behind its time", ClientStories::commandWaitsBehindItsTime),
+            new Story("calls without a place", ClientStories::callsWaitForAPlace),
             new Story("absurd term", MessageStories::termIsAbsurd),
             new Story("absurd remembered index", MessageStories::rememberedIndexIsAbsurd),
             new Story("acknowledgement of a lost disk", MessageStories::acknowledgementOutlivesItsDisk),
@@ -49,6 +50,10 @@ final class StoryRun {
             new Story("damaged record of a peer", DiskStories::recordOfAPeerIsDamaged),
             new Story("snapshot of an old log", EmptyNodeStories::snapshotMeetsAnotherLog),
             new Story("awaited leader replaced", EmptyNodeStories::awaitedLeaderIsReplacedAtOnce),
+            new Story("mistyped settings", OperatorStories::settingsAreMistyped),
+            new Story("interrupted backup", OperatorStories::backupIsInterrupted),
+            new Story("entry in a torn entry", OperatorStories::tornEntryContainsAnother),
+            new Story("entry in a damaged entry", OperatorStories::damagedEntryContainsAnother),
             new Story("stalled handshakes", Stories::handshakesStall));
 
     private final long seed;

@@ -83,6 +83,7 @@
  *       mistakes of their callers. In {@link io.balsa.simulation.MessageStories}, one message of a member is wrong or late. In
  *       {@link io.balsa.simulation.PortStories}, a node is short of file descriptors, time or memory.
  *       In {@link io.balsa.simulation.DiskStories}, a majority exchanges its disks or gets old copies.
+ *       In {@link io.balsa.simulation.OperatorStories}, an operator mistypes settings, repeats a backup, or repairs a log.
  *   <li>In all plans, every second client reads from any node. In three of ten runs, the state machines also use timers
  *       ({@link io.balsa.simulation.AlarmMachine}) and know the sessions ({@link io.balsa.simulation.SessionMachine}).
  * </ul>
@@ -111,6 +112,7 @@
  *       after the log was cut and written again, which only matters if the node crashes during the next sync; and a node that lost its disk
  *       first hears a former leader. {@code io.balsa.consensus.explorer} covers all three, and finds the bugs planted there in {@code .ci/run}
  *       ({@code lease-kept-on-transfer}, {@code ack-by-index}, {@code former-leader-obeyed}).
+ *   <li>Computing takes no simulated time. So a run finds a needless computation only if it also changes a result.
  *   <li>The simulated disk reads a file completely or not at all. {@code FileDiskTest} tests incomplete reads.
  *   <li>The time of day drifts, but is never set. Nodes use it for the clock of the cluster, and {@code SlewedClockTest} sets it there. They
  *       also use it for the number of a connection in {@code TcpTransport}, which is not simulated. {@code WallClockTest} tests this.
