@@ -186,7 +186,7 @@ public final class Archiver implements AutoCloseable {
         }
         return cause instanceof StorageException
                 ? String.valueOf(cause.getMessage())
-                : "an operation has failed: archive.dir=" + config.directory() + ", cause=" + cause
+                : "the archive cannot be read or written: archive.dir=" + config.directory() + ", cause=" + cause
                         + "; check that its disk works, and that the user who runs the node has write access";
     }
 

@@ -144,7 +144,7 @@ final class Follower {
     void discard(final long fromIndex) {
         if (fromIndex <= state.commitIndex()) {
             throw new InvariantViolation("a term had two leaders, and this node has committed entries of the other"
-                    + " one: term=" + state.terms().termAt(fromIndex) + ", fromIndex=" + fromIndex + ", leaderId="
+                    + " leader: term=" + state.terms().termAt(fromIndex) + ", fromIndex=" + fromIndex + ", leaderId="
                     + state.leaderId()
                     + "; a disk was replaced by an old copy: see Lost entries in docs/guarantees.md");
         }

@@ -134,7 +134,7 @@ final class Replication {
             return false;
         }
         if (index < minIndex) {
-            throw new InvariantViolation("a snapshot was offered that does not reach the log: index=" + index
+            throw new InvariantViolation("the offered snapshot is too old for the follower: index=" + index
                     + ", minIndex=" + minIndex + ", peerId=" + tracker.memberAt(slot));
         }
         progress.onSnapshotOffered(index);

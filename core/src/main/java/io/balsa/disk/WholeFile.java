@@ -34,6 +34,7 @@ public final class WholeFile {
             file.force();
         }
         disk.rename(unfinished, path);
-        disk.syncDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent(), "a file has a directory"));
+        disk.syncDirectory(
+                Objects.requireNonNull(path.toAbsolutePath().getParent(), "the path has no parent directory"));
     }
 }

@@ -246,7 +246,7 @@ final class RequestDispatcher {
                 connection,
                 RefusalReason.TOO_MANY_CONNECTIONS,
                 "too many client connections: limit=" + config.maxConnections() + ", nodeId=" + config.nodeId()
-                        + "; close some or raise the limit");
+                        + "; close some connections or raise connection.max");
     }
 
     private Verdict refuse(final GatewayConnection connection, final RefusalReason reason, final String text) {

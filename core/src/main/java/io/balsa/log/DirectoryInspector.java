@@ -47,7 +47,8 @@ public final class DirectoryInspector {
             return PeerIndexFile.highestIndex(
                     disk, DataDirectory.peersOf(directory), DataDirectory.identityOf(disk, directory));
         } catch (final IOException e) {
-            throw StorageException.of("the file about the other members cannot be read", directory, e);
+            throw StorageException.of(
+                    "the file with the log indexes of the other members cannot be read", directory, e);
         }
     }
 

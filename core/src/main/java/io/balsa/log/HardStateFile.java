@@ -175,7 +175,7 @@ public final class HardStateFile implements AutoCloseable {
     public synchronized void force() {
         final StorageException cause = failure;
         if (cause != null) {
-            throw new StorageException("hard state failed before: " + cause.getMessage(), cause);
+            throw new StorageException("an earlier write of the hard state failed: " + cause.getMessage(), cause);
         }
         final long takenSequence;
         synchronized (lock) {

@@ -133,7 +133,7 @@ final class IndexMark {
             }
         }
         if (newest == null) {
-            throw Damage.at(file.path(), 0, "an index that the node marked", "bytes that fail their checksum");
+            throw Damage.at(file.path(), 0, "a stored log index", "bytes that fail their checksum");
         }
         return newest;
     }

@@ -23,7 +23,8 @@ final class LogCondition {
     void requireUsable() {
         final StorageException cause = failure;
         if (cause != null) {
-            throw new StorageException("log failed before and accepts no more work: " + cause.getMessage(), cause);
+            throw new StorageException(
+                    "the log accepts no more work after an earlier failure: " + cause.getMessage(), cause);
         }
         if (closed) {
             throw new IllegalStateException("log is closed: directory=" + directory);

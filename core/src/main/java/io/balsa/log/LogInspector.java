@@ -334,7 +334,7 @@ public final class LogInspector {
     private void inspectSpare(final Path file, final long sequence, final DirectBuffer buffer) {
         final int dataEnd = TornTail.endOfData(buffer, 0);
         if (dataEnd > 0) {
-            final String found = "zeroes, and data before " + dataEnd;
+            final String found = "zeroes, but data up to offset " + dataEnd;
             report(file, sequence, State.SPARE, buffer.capacity(), "a segment header", found, 0);
             return;
         }
@@ -491,7 +491,8 @@ public final class LogInspector {
         for (int i = 0; i < reports.size(); i++) {
             final SegmentReport report = reports.get(i);
             if (manifestDamage == null && !cut && report.firstIndex() > 0 && report.sequence() > lastSegment) {
-                final FoundDamage damage = new FoundDamage(0, "no segment of this number", "entries", true);
+                final FoundDamage damage =
+                        new FoundDamage(0, "no entries in a segment that the manifest does not list", "entries", true);
                 reports.set(i, report.as(report.state(), damage));
             }
         }

@@ -168,7 +168,7 @@ final class LogManifest implements AutoCloseable {
         // Zero the buffer once. Later writes set only the fields, so all other bytes stay zero.
         record.clear();
         if (sequence == 0) {
-            throw Damage.at(file.path(), 0, "where the log begins and ends", "two slots that fail their checksums");
+            throw Damage.at(file.path(), 0, "a valid log manifest", "two slots that fail their checksums");
         }
         storedIndex = durableIndex;
         storedFirstSegment = firstSegment;

@@ -166,7 +166,7 @@ public final class LogOrigin {
      * @param firstIndex index of the first received entry; the log's old entries from this index on are removed
      * @param frames holds the entries from {@code offset} to {@code endOffset}
      */
-    public void onEntriesWritten(
+    public void beforeEntriesWritten(
             final long firstIndex, final DirectBuffer frames, final int offset, final int endOffset) {
         if (isCommitted) {
             return;

@@ -234,7 +234,11 @@ final class LogRecovery {
         final SegmentHeader header =
                 SegmentHeader.decode(record, segment.path(), identity, segment.sequence(), segment.capacity());
         if (unknown) {
-            throw Damage.at(segment.path(), SegmentLayout.HEADER_OFFSET, "no segment of this number", "entries");
+            throw Damage.at(
+                    segment.path(),
+                    SegmentLayout.HEADER_OFFSET,
+                    "no entries in a segment that the manifest does not list",
+                    "entries");
         }
         if (!segments.isEmpty()) {
             checkComplete(lastSegment(), header);
@@ -270,7 +274,8 @@ final class LogRecovery {
     private static void checkZero(final Path path, final DirectBuffer bytes) {
         final int end = TornTail.endOfData(bytes, 0);
         if (end > 0) {
-            throw Damage.at(path, SegmentLayout.HEADER_OFFSET, "a segment header", "zeroes, and data before " + end);
+            throw Damage.at(
+                    path, SegmentLayout.HEADER_OFFSET, "a segment header", "zeroes, but data up to offset " + end);
         }
     }
 

@@ -181,7 +181,7 @@ public final class LogRepair {
                         until,
                         removedTo,
                         directory.resolve(LogManifest.FILE_NAME),
-                        "expected=where the log begins and ends, found=nothing that can be read")
+                        "expected=a valid log manifest, found=nothing that can be read")
                 : new Outcome(lastIndex, isComplete, until, removedTo, damaged.file(), describe(damaged));
     }
 

@@ -113,7 +113,7 @@ public final class PeerIndexFile implements AutoCloseable {
             }
             return highest;
         } catch (final IOException e) {
-            throw StorageException.of("the file about the other members cannot be read", path, e);
+            throw StorageException.of("the file with the log indexes of the other members cannot be read", path, e);
         }
     }
 
@@ -180,7 +180,7 @@ public final class PeerIndexFile implements AutoCloseable {
                 file.close();
             }
         } catch (final IOException e) {
-            throw StorageException.of("the file about the other members cannot be closed", path, e);
+            throw StorageException.of("the file with the log indexes of the other members cannot be closed", path, e);
         }
     }
 }

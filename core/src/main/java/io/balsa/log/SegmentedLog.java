@@ -210,8 +210,8 @@ public final class SegmentedLog implements LogStore {
             from += alignedLength;
         }
         if (from != end) {
-            throw new IllegalArgumentException("more bytes than frames: entryCount=" + entryCount + ", length=" + length
-                    + ", left=" + (end - from));
+            throw new IllegalArgumentException("bytes remain after the last frame: entryCount=" + entryCount
+                    + ", length=" + length + ", left=" + (end - from));
         }
     }
 

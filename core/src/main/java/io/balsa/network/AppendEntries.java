@@ -62,7 +62,7 @@ final class AppendEntries {
                 return "entry has an unexpected index";
             }
             if (EntryFrame.term(buffer, frameOffset) != entriesTerm) {
-                return "entry has another term than the message";
+                return "the term of an entry differs from the term that the message states for its entries";
             }
             if (frameLength - EntryFrame.HEADER_LENGTH > maxPayloadLength) {
                 return "entry is longer than the log accepts";

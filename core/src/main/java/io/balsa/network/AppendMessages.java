@@ -125,7 +125,7 @@ final class AppendMessages {
         final long fromIndex =
                 stamps == null ? 0 : stamps.removeOtherTerm(from, term, prevTerm, entries.buffer(), offset);
         if (fromIndex != 0) {
-            origins.onEntriesWritten(fromIndex, entries.buffer(), offset, offset);
+            origins.beforeEntriesWritten(fromIndex, entries.buffer(), offset, offset);
         }
         return fromIndex != 0;
     }
@@ -153,7 +153,7 @@ final class AppendMessages {
         }
         final int skippedCount = (int) (firstIndex - prevIndex - 1);
         final int from = entries.offsetAfter(skippedCount);
-        origins.onEntriesWritten(firstIndex, entries.buffer(), from, entries.endOffset());
+        origins.beforeEntriesWritten(firstIndex, entries.buffer(), from, entries.endOffset());
         log.appendFrames(firstIndex, entryCount - skippedCount, entries.buffer(), from, entries.endOffset() - from);
         if (entries.holdMembership()) {
             tellMemberships(firstIndex, from);

@@ -25,7 +25,7 @@ public interface OriginRules {
     default void onStatement(final int from, final Origin origin, final boolean isCommitted, final long unseenIndex) {}
 
     /** Called just before entries are written to the log. They replace any old entries from the first index on. */
-    default void onEntriesWritten(
+    default void beforeEntriesWritten(
             final long firstIndex, final DirectBuffer frames, final int offset, final int endOffset) {}
 
     /**

@@ -445,7 +445,7 @@ public final class PeerDispatcher implements FrameHandler {
         }
         final boolean isKnown = number != Origin.NONE.number();
         if (isKnown != (term > 0) || (isKnown && index == 0)) {
-            return "the origin and its entry do not match";
+            return "a known origin needs an index and a term, and an unknown origin must have no term";
         }
         origins.onStatement(
                 from,

@@ -94,9 +94,9 @@ public final class PeerOrigins implements OriginRules {
     }
 
     @Override
-    public void onEntriesWritten(
+    public void beforeEntriesWritten(
             final long firstIndex, final DirectBuffer frames, final int offset, final int endOffset) {
-        own.onEntriesWritten(firstIndex, frames, offset, endOffset);
+        own.beforeEntriesWritten(firstIndex, frames, offset, endOffset);
     }
 
     @Override

@@ -87,7 +87,7 @@ public final class TermStamps {
         }
         LOGGER.log(
                 Level.WARNING,
-                "a term had two leaders, so this node removes the entries of the other one: node="
+                "a term had two leaders, so this node removes the entries of the other leader: node="
                         + status.config().nodeId() + ", fromIndex=" + fromIndex + ", lastIndex=" + log.lastIndex()
                         + ", leaderId=" + leaderId + "; a disk was replaced by an old copy: see Lost entries in"
                         + " docs/guarantees.md");

@@ -191,7 +191,7 @@ final class AdminRequests {
         } else {
             transfer.done()
                     .completeExceptionally(ChangeException.unknown(
-                            TRANSFER + transfer.targetId(), nodeId, "it did not take over in time"));
+                            TRANSFER + transfer.targetId(), nodeId, "the target node did not become leader in time"));
         }
     }
 

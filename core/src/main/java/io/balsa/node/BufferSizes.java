@@ -65,7 +65,7 @@ final class BufferSizes {
         if (Long.bitCount(bytes) != 1 || bytes < leastBytes) {
             throw new IllegalArgumentException(ring.key() + " must be a power of two and at least " + RECORDS_IN_A_RING
                     + " times " + record.key() + ": " + ring.key() + "=" + bytes + ", " + record.key() + "="
-                    + get(record) + "; without " + ring.key() + ", the size is chosen for you");
+                    + get(record) + "; without " + ring.key() + ", the node chooses a suitable size");
         }
     }
 

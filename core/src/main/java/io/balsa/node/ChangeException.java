@@ -31,7 +31,8 @@ public final class ChangeException extends RuntimeException {
         return switch (refusal) {
             case Refusal.NOT_A_VOTER -> "; choose one of the voters";
             case Refusal.NO_VOTERS -> "; add another voter first";
-            case Refusal.WITNESS -> "; a witness never leads, and no member changes between witness and full node";
+            case Refusal.WITNESS ->
+                "; a witness cannot be leader, and a member cannot be converted between witness and full node";
             case Refusal.TOO_MANY_WITNESSES -> "; add a full node first, or remove a witness";
             default -> "";
         };
@@ -83,8 +84,10 @@ public final class ChangeException extends RuntimeException {
                 head(what, nodeId, Refusal.ZONES) + ", zone by node="
                         + zones
                         + (isNeeded
-                                ? "; commits need running voters in two zones: start or add a voter in another zone, or lift the rule"
-                                : "; start all members with this release and the setting zone, with voters in two zones at least"),
+                                ? "; commits need running voters in two zones: start or add a voter in another zone,"
+                                        + " or lift the rule with: cluster zones lift"
+                                : "; start all members with this release and with the setting 'zone';"
+                                        + " the voters must be in at least two zones"),
                 Refusal.ZONES);
     }
 

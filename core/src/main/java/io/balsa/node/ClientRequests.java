@@ -39,7 +39,7 @@ final class ClientRequests implements IngressHandler {
     private static final byte[] NO_CREDENTIALS = {};
     private static final UnsafeBuffer OLD_VERSION = new UnsafeBuffer(
             ("node and leader use a version of the peer protocol without reads on followers: ask the leader,"
-                            + " or have all nodes run the new release without peer.version")
+                            + " or upgrade all nodes and remove the setting peer.version")
                     .getBytes(StandardCharsets.UTF_8));
 
     private static final UnsafeBuffer NO_STATE =

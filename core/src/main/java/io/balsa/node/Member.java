@@ -29,7 +29,8 @@ public record Member(int nodeId, String host, int peerPort, int clientPort) {
     public Member {
         if (nodeId < 1 || host.isBlank() || !isPort(peerPort) || !isPort(clientPort) || peerPort == clientPort) {
             throw new IllegalArgumentException("not a member: nodeId=" + nodeId + ", host=" + host + ", peerPort="
-                    + peerPort + ", clientPort=" + clientPort + "; ids begin at 1, the two ports differ and are 1 to "
+                    + peerPort + ", clientPort=" + clientPort + "; the id must be at least 1,"
+                    + " and the two ports must differ and be between 1 and "
                     + MAX_PORT);
         }
         if (!isHost(host)) {

@@ -45,7 +45,7 @@ final class Newcomers {
         final int nodeId = wantedId != 0 ? wantedId : highestId + 1;
         if (nodeId < 1) {
             throw new IllegalArgumentException(
-                    "no id for a new node: nodeId=" + nodeId + "; choose an unused id from 1");
+                    "invalid id for a new node: nodeId=" + nodeId + "; choose an unused id of 1 or higher");
         }
         // The id of a learner without an address is accepted. An earlier attempt of this request may have added that
         // learner, and the answer to that attempt may have been lost.

@@ -83,7 +83,8 @@ public final class NodeConfig {
         if (self.isWildcard()
                 || self.address().getBytes(StandardCharsets.UTF_8).length > Announcement.MAX_ADDRESS_BYTES) {
             throw new IllegalArgumentException("other machines cannot connect to this address: advertise="
-                    + builder.advertise + "; write a name or address of this machine, and use bind to listen on all");
+                    + builder.advertise + "; write a name or address of this machine;"
+                    + " to listen on all addresses, use the setting bind");
         }
         if (listed == null) {
             all.add(self);
@@ -307,8 +308,9 @@ public final class NodeConfig {
         final Path archive = directory.toAbsolutePath().normalize();
         final Path data = dataDirectory.toAbsolutePath().normalize();
         if (archive.startsWith(data) || data.startsWith(archive.resolve("node-" + nodeId))) {
-            throw new IllegalArgumentException("the archive and the data would share a directory: archive.dir="
-                    + directory + ", data.dir=" + dataDirectory + "; put the archive elsewhere, best on another disk");
+            throw new IllegalArgumentException(
+                    "the archive and the data would share a directory: archive.dir=" + directory + ", data.dir="
+                            + dataDirectory + "; put the archive elsewhere, preferably on another disk");
         }
     }
 

@@ -33,9 +33,8 @@ final class NodeEvents {
     static void memoryLow(final int nodeId, final long machineBytes, final long neededBytes) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} has little memory, so Linux may kill it: bytes={1}, needed without"
-                        + " data={2}; give the machine or the container more memory, or set a lower"
-                        + " segment.bytes",
+                "node {0} has little memory, so Linux may kill it: bytes={1}, bytes needed by an empty node={2};"
+                        + " give the machine or the container more memory, or set a lower segment.bytes",
                 nodeId,
                 machineBytes,
                 neededBytes);
@@ -44,7 +43,7 @@ final class NodeEvents {
     static void directoryShared(final int nodeId, final Path directory) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} shares its files with a copy that was made by hard links, and changes both:"
+                "node {0} has files that are hard-linked to a copy of its directory, so its writes also change that copy:"
                         + " dir={1}; such a copy is not a backup: use scripts/backup",
                 nodeId,
                 directory);
@@ -115,7 +114,7 @@ final class NodeEvents {
         log(
                 System.Logger.Level.INFO,
                 "node {0} activates a new command version, because all members can apply it: version={1},"
-                        + " index={2}; from now on, they cannot return to an older build",
+                        + " index={2}; from now on, the members cannot be downgraded to an older build",
                 nodeId,
                 version,
                 index);
@@ -157,8 +156,8 @@ final class NodeEvents {
     static void memoryNotWritten(final int nodeId, final IOException e) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} cannot store how much of the log the other members have, and will not know it after a"
-                        + " restart: cause={1}",
+                "node {0} cannot store the log indexes that the other members have reported, and will forget them"
+                        + " at a restart: cause={1}",
                 nodeId,
                 e.getMessage());
     }
@@ -175,7 +174,7 @@ final class NodeEvents {
     static void caughtUp(final int nodeId, final long index) {
         log(
                 System.Logger.Level.INFO,
-                "node {0} has all acknowledged entries again, and votes: index={1}",
+                "node {0} has recovered all entries that it had acknowledged, and may vote again: index={1}",
                 nodeId,
                 index);
     }
@@ -183,14 +182,14 @@ final class NodeEvents {
     static void diskFull(final int nodeId, final String reason) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} cannot create the next log segment, so it rejects writes but answers queries; free space, or"
-                        + " remove the other cause; reason={1}",
+                "node {0} cannot create the next log segment, so it rejects writes but answers queries; free disk space,"
+                        + " or fix the error named in the reason; reason={1}",
                 nodeId,
                 reason);
     }
 
     static void roomAgain(final int nodeId) {
-        log(System.Logger.Level.INFO, "node {0} has room again: it accepts writes", nodeId);
+        log(System.Logger.Level.INFO, "node {0} can create log segments again, and accepts writes", nodeId);
     }
 
     static void commitsStuck(final int nodeId, final boolean lacksZone, final long commitIndex, final long lastIndex) {
@@ -236,7 +235,8 @@ final class NodeEvents {
         log(
                 System.Logger.Level.WARNING,
                 "node {0} no longer had the entries that its archive lacks, so the archive continues with a snapshot:"
-                        + " gap={1}..{2}; only the archive of another node can restore the times in this gap",
+                        + " gap={1}..{2}; only the archive of another node can restore the state"
+                        + " at a point in time within this gap",
                 nodeId,
                 firstIndex,
                 lastIndex);

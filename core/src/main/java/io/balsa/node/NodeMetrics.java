@@ -104,8 +104,8 @@ final class NodeMetrics {
         counter("balsa_queries_total", "Queries answered by this node.", apply::queryCount);
         times(
                 "balsa_queue_seconds",
-                "Longest time that requests may have waited before this node processed them. High values mean that the"
-                        + " node is overloaded, or that its thread is blocked, for example by garbage collection.",
+                "Upper bound on the time that requests waited before this node processed them. High values mean that"
+                        + " the node is overloaded, or that its thread is blocked, for example by garbage collection.",
                 traffic.queueTimes());
         times(
                 "balsa_commit_seconds",
@@ -157,7 +157,7 @@ final class NodeMetrics {
         counter(
                 "balsa_archive_gaps_total",
                 "How often entries were deleted from the log before they were in the archive. The archive cannot"
-                        + " restore the times of these entries.",
+                        + " restore the state at the points in time that these entries cover.",
                 archive::gapCount);
         gauge("balsa_archive_bytes", "Size of the files of this node in archive.dir.", archive::bytes);
     }

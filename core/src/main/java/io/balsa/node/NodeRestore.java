@@ -101,7 +101,7 @@ public final class NodeRestore {
                     && (!disk.isDirectory(dataDirectory)
                             || !disk.list(dataDirectory).isEmpty())) {
                 throw new StorageException("data directory is not empty: path=" + dataDirectory
-                        + "; name another one, or move its content away");
+                        + "; choose another directory, or move the content of this one elsewhere");
             }
             disk.createDirectories(dataDirectory);
         } catch (final IOException e) {

@@ -42,9 +42,9 @@ public enum NodeSetting {
      */
     MAX_RESPONSE_BYTES("max.response.bytes", 64 << 10, 16, 8 << 20, "bytes in a response"),
     /** Size of the buffer for requests: a power of two, and at least 16 times the maximum length of a command. */
-    INGRESS_RING_BYTES("ingress.ring.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes of the ring before consensus"),
+    INGRESS_RING_BYTES("ingress.ring.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes in the buffer for incoming requests"),
     /** Size of the buffer for responses: a power of two, and at least 16 times the maximum length of a response. */
-    EGRESS_RING_BYTES("egress.ring.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes of the ring before the gateway"),
+    EGRESS_RING_BYTES("egress.ring.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes in the buffer for outgoing responses"),
     /** Buffer for queries that wait to be executed. */
     READ_QUEUE_BYTES("read.queue.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes of queries that wait to be executed"),
     /** Maximum number of requests taken from the ingress ring per duty cycle. */
@@ -100,12 +100,17 @@ public enum NodeSetting {
             1 << 30,
             64 << 10,
             1L << 50,
-            "bytes of log between snapshots, or as many as the last one has"),
+            "bytes of log between snapshots, or the size of the last snapshot if that is larger"),
     /**
      * Number of entries that the log keeps although all snapshots of the node already contain their effect. A follower that misses more
      * entries may get a snapshot instead.
      */
-    LOG_TAIL_ENTRIES("log.tail.entries", 100_000, 0, Long.MAX_VALUE / 2, "entries to keep that all snapshots contain"),
+    LOG_TAIL_ENTRIES(
+            "log.tail.entries",
+            100_000,
+            0,
+            Long.MAX_VALUE / 2,
+            "entries to keep in the log before the oldest snapshot"),
     /**
      * Number of snapshots to keep, including the newest one. The log entries after the oldest snapshot are kept, too. If the newest
      * snapshot is damaged, the node starts from the previous one. An interrupted transfer of an older snapshot can also continue. With the
@@ -131,7 +136,8 @@ public enum NodeSetting {
      * A leader steps down if one sync takes longer than this, in milliseconds. 0: no limit. The same limit applies to the time in which the
      * followers store none of the leader's entries, because commits also wait for their syncs.
      */
-    SYNC_STALL_MS("sync.stall.ms", 5_000, 0, 3_600_000, "milliseconds in one sync after which a leader steps down"),
+    SYNC_STALL_MS(
+            "sync.stall.ms", 5_000, 0, 3_600_000, "milliseconds that one sync may take before a leader steps down"),
     /**
      * The nodes compare their states at log indexes that are multiples of this number. With a {@link StateMachine#quickHash}, they compare
      * at every multiple. With a slow {@link StateMachine#stateHash}, they compare less often. The setting should be the same on all nodes.
@@ -152,7 +158,7 @@ public enum NodeSetting {
             50,
             0,
             60_000,
-            "milliseconds that a hash of the whole state may take, 0 for no such hash"),
+            "milliseconds that a hash of the whole state may take, 0 to use only quickHash"),
     /** Maximum number of log segments that are mapped into memory. This limits the virtual memory that the log uses. */
     MAPPED_SEGMENTS("log.mapped.segments", 64, 4, 1 << 16, "log segments mapped at a time"),
     /**
@@ -305,7 +311,7 @@ public enum NodeSetting {
             throw new IllegalArgumentException("setting is not a number: " + key + "=" + text + " (" + meaning
                     + "); write "
                     + (isSwitch() ? "1 or 0" : min + " to " + max + " in digits, with k, m or g for powers of 1024")
-                    + (text.contains("#") ? ", and a comment on a line of its own" : ""));
+                    + (text.contains("#") ? "; put any comment on a separate line" : ""));
         }
     }
 }

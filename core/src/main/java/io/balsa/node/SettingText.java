@@ -92,8 +92,8 @@ final class SettingText {
     /** Checks that a list contains only node ids, and each of them once. Returns a copy. */
     static int[] distinctIds(final String key, final int[] ids) {
         if (Arrays.stream(ids).filter(id -> id > 0).distinct().count() != ids.length) {
-            throw new IllegalArgumentException(
-                    "not a list of different nodes: " + key + "=" + of(ids) + "; name each node once, ids begin at 1");
+            throw new IllegalArgumentException("the list has a duplicate or invalid node id: " + key + "=" + of(ids)
+                    + "; name each node once, ids begin at 1");
         }
         return ids.clone();
     }
@@ -114,7 +114,7 @@ final class SettingText {
                 throw outOfRange(key, value, Long.MAX_VALUE);
             }
             throw new IllegalArgumentException("setting is not a number: " + key + "=" + value
-                    + "; write only digits, and a comment on a line of its own");
+                    + "; write only digits; put any comment on a separate line");
         }
     }
 

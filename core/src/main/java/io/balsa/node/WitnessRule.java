@@ -119,7 +119,7 @@ final class WitnessRule {
             if (!next.isWitness(memberId) && versionOf(memberId) < ProtocolVersions.WITNESSES) {
                 return refused(
                         versionOf(memberId) == ProtocolVersions.NONE ? Refusal.NOT_CONNECTED : Refusal.TOO_OLD,
-                        "memberId=" + memberId + "; all nodes must handle witnesses: start that node with this release"
+                        "memberId=" + memberId + "; all nodes must support witnesses: start that node with this release"
                                 + " and without peer.version, or remove it");
             }
         }

@@ -206,7 +206,7 @@ public final class SnapshotCopy {
     private static void requireState(final SnapshotReader reader) {
         if (!reader.head().hasState()) {
             throw new StorageException("the snapshot of a witness contains no state: file="
-                    + reader.file().path() + "; use one of a full node");
+                    + reader.file().path() + "; use a snapshot from a full node");
         }
     }
 

@@ -179,7 +179,8 @@ public final class TlsConfig {
     public void checkNode(final long clusterId, final int nodeId) {
         final String mismatch = mismatch(clusterId, nodeId);
         if (mismatch != null) {
-            LOGGER.log(Level.WARNING, "others will reject this node: reason=" + mismatch);
+            LOGGER.log(
+                    Level.WARNING, "other nodes and clients will reject this node's certificate: reason=" + mismatch);
         }
         if (files != null && contexts() instanceof PemContexts renewed) {
             renewed.checkWith(context -> flaw(context, clusterId, nodeId));

@@ -43,7 +43,7 @@ final class TlsFailure {
             return "the other side has no certificate from an authority in tls.authorities";
         }
         if (text.matches(".*Received fatal alert: .*(certificate|unknown_ca).*")) {
-            return "the other side rejects this certificate (" + text
+            return "the other side rejects the certificate of this process (" + text
                     + "); check its dates and its authority, or read the log of the other side";
         }
         if (text.matches(".*(protocol_version|Client requested protocol|supported protocol versions).*")) {

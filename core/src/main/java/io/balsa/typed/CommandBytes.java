@@ -24,7 +24,7 @@ final class CommandBytes {
     static <C> byte[] encode(final Codecs<C, ?, ?> codecs, final C command) {
         final int version = codecs.neededVersion().applyAsInt(command);
         if (version < 0 || version > StateMachine.MAX_COMMAND_VERSION) {
-            throw new IllegalArgumentException("the command needs an impossible version: version=" + version
+            throw new IllegalArgumentException("the version that the command needs is out of range: version=" + version
                     + "; use 0 to " + StateMachine.MAX_COMMAND_VERSION);
         }
         final byte[] encoded = codecs.commands().encode(command);
@@ -79,8 +79,8 @@ final class CommandBytes {
                     Level.WARNING,
                     "a command could not be read, and was rejected: index=" + index
                             + "; if other nodes run a newer build"
-                            + " that can read it, its version is missing in Codecs.needing, and this replica now"
-                            + " differs: replace its data",
+                            + " that can read the command, Codecs.needing lacks a version for it. The state of this node"
+                            + " then differs from theirs: replace its data",
                     cause);
         }
     }

@@ -90,7 +90,7 @@ class SnapshotTest {
 
         assertThatThrownBy(leader::drain)
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessage("a snapshot was offered that does not reach the log: index=3, minIndex=4, peerId=3");
+                .hasMessage("the offered snapshot is too old for the follower: index=3, minIndex=4, peerId=3");
     }
 
     /** Any snapshot that connects the logs is sufficient. It may be older or newer than the offered one, and come from any node. */

@@ -234,7 +234,7 @@ class HardStateFileTest {
             assertThat(messageOf(state::force)).contains("hard state cannot be written", FILE.toString());
             disk.failForceOf(null);
 
-            assertThat(messageOf(state::force)).contains("failed before");
+            assertThat(messageOf(state::force)).contains("an earlier write of the hard state failed");
         }
     }
 

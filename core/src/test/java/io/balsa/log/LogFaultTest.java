@@ -186,9 +186,9 @@ class LogFaultTest {
             log.refused();
             log.force();
         } else {
-            assertThat(messageOf(() -> log.log().force())).as(where).contains("failed before");
-            assertThat(messageOf(() -> log.log().compactPrefix(1))).as(where).contains("failed before");
-            assertThat(messageOf(() -> log.log().reset(1000, 9))).as(where).contains("failed before");
+            assertThat(messageOf(() -> log.log().force())).as(where).contains("after an earlier failure");
+            assertThat(messageOf(() -> log.log().compactPrefix(1))).as(where).contains("after an earlier failure");
+            assertThat(messageOf(() -> log.log().reset(1000, 9))).as(where).contains("after an earlier failure");
         }
         return true;
     }

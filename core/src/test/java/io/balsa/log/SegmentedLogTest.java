@@ -219,7 +219,7 @@ class SegmentedLogTest {
                 leader.map(1, 3, 1 << 20, range);
                 assertThatThrownBy(() -> follower.appendFrames(1, 2, range.buffer(), range.offset(), range.length()))
                         .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessageContaining("more bytes than frames");
+                        .hasMessageContaining("bytes remain after the last frame");
             }
         }
     }
@@ -365,9 +365,9 @@ class SegmentedLogTest {
                     .contains("force failed", segment(1).toString());
             disk.failForceOf(null);
 
-            assertThat(messageOf(log::force)).contains("failed before");
-            assertThat(messageOf(() -> append(log, 1, 1, 100))).contains("failed before");
-            assertThat(messageOf(() -> log.truncateSuffix(1))).contains("failed before");
+            assertThat(messageOf(log::force)).contains("after an earlier failure");
+            assertThat(messageOf(() -> append(log, 1, 1, 100))).contains("after an earlier failure");
+            assertThat(messageOf(() -> log.truncateSuffix(1))).contains("after an earlier failure");
         }
     }
 
@@ -403,7 +403,7 @@ class SegmentedLogTest {
                     .contains("write failed", segment(1).toString());
             disk.failWriteTo(null);
 
-            assertThat(messageOf(log::force)).contains("failed before");
+            assertThat(messageOf(log::force)).contains("after an earlier failure");
         }
     }
 

@@ -24,8 +24,9 @@ class MachineEnvironmentTest {
         assertThat(events.linesWith("node 1 has little memory"))
                 .singleElement()
                 .asString()
-                .contains("bytes=201326591, needed without data=201326592; give the machine or the container more"
-                        + " memory");
+                .contains(
+                        "bytes=201326591, bytes needed by an empty node=201326592; give the machine or the container more"
+                                + " memory");
     }
 
     private static NodeConfig config(final int segmentMegabytes) {

@@ -76,7 +76,7 @@ class NodeFullDiskTest {
             assertThat(node.failure()).isNull();
             assertThat(count(client.command(Arrays.copyOf(command(number), Long.BYTES))))
                     .isEqualTo(number + 1);
-            assertThat(log.linesWith("has room again")).isEmpty();
+            assertThat(log.linesWith("can create log segments again")).isEmpty();
             number++;
 
             full.set(false);

@@ -51,7 +51,7 @@ class NodeOldCopyTest {
             Files.createLink(directory.resolve("copy"), directoryOf(1).resolve("hard-state"));
             cluster.start(1);
 
-            assertThat(events.linesWith("a copy that was made by hard links")).hasSize(1);
+            assertThat(events.linesWith("hard-linked to a copy")).hasSize(1);
         }
     }
 
@@ -82,7 +82,8 @@ class NodeOldCopyTest {
             assertElectsNobody(cluster, 6 - leaderId - copiedId, copiedId);
             cluster.start(leaderId);
             run(cluster, () -> cluster.machine(copiedId).count() == ACKNOWLEDGED && !isMarked(copiedId));
-            assertThat(events.linesWith("has all acknowledged entries again")).hasSize(1);
+            assertThat(events.linesWith("has recovered all entries that it had acknowledged"))
+                    .hasSize(1);
             write(cluster, client, MORE);
             run(cluster, () -> cluster.machine(copiedId).count() == MORE);
             assertAppliedOnce(cluster, copiedId, client);

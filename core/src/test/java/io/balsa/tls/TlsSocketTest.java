@@ -269,7 +269,7 @@ class TlsSocketTest {
                     }
                 })
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("no TLS connection: the other side rejects this certificate");
+                .hasMessageContaining("no TLS connection: the other side rejects the certificate of this process");
 
         assertThat(log.linesWith("rejected a connection"))
                 .singleElement()

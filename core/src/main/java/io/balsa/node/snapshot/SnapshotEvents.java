@@ -103,8 +103,8 @@ final class SnapshotEvents {
     static void withheld(final int nodeId, final int peerId, final int commandVersion) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} sends no snapshot to a member that is too old to read it: peer={1}, version of"
-                        + " commands={2}; start that node with the release that the others run, and without"
+                "node {0} sends no snapshot to a member whose release is too old to read it: peer={1},"
+                        + " commandVersion={2}; start that node with the release that the others run, and without"
                         + " peer.version",
                 nodeId,
                 peerId,

@@ -146,7 +146,7 @@ class TlsClusterTest {
                 .contains("needed=urn:balsa:7:3", "CN=node-2"));
         assertThat(log.linesWith("refused: the certificate does not belong to this node"))
                 .isNotEmpty();
-        assertThat(tlsLog.linesWith("others will reject this node"))
+        assertThat(tlsLog.linesWith("other nodes and clients will reject this node's certificate"))
                 .singleElement()
                 .asString()
                 .contains("needed=urn:balsa:7:3");
