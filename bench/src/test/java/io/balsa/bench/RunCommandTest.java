@@ -114,7 +114,7 @@ class RunCommandTest {
 
         assertThat(code).isEqualTo(Main.EXIT_INVALID);
         assertThat(said.toString())
-                .startsWith("bench run: no node answers: addresses=127.0.0.1:1, first=node cannot be asked")
+                .startsWith("bench run: no node answers: addresses=127.0.0.1:1, first=the request to the node failed")
                 .contains("; are these the client ports of a running cluster?");
     }
 

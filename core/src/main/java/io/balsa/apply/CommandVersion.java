@@ -21,7 +21,7 @@ final class CommandVersion {
     CommandVersion(final int newest) {
         if (newest < 0 || newest > StateMachine.MAX_COMMAND_VERSION) {
             throw new IllegalArgumentException("the state machine returns an invalid command version: version=" + newest
-                    + "; return 0 to " + StateMachine.MAX_COMMAND_VERSION);
+                    + "; return a version from 0 to " + StateMachine.MAX_COMMAND_VERSION);
         }
         this.newest = newest;
     }
@@ -51,7 +51,7 @@ final class CommandVersion {
     private void check(final int version) {
         if (version > newest) {
             throw new UnknownVersionException("the state machine is too old: active command version=" + version
-                    + ", newest that it applies=" + newest);
+                    + ", newest supported version=" + newest);
         }
     }
 }

@@ -20,7 +20,7 @@ final class FailedEntry {
     private static final String NO_MEMORY =
             "its state may be partly changed. Give it more memory and start it again; it continues with the same entry";
 
-    private static final String WRONG_ROLE = "it cannot run with this id";
+    private static final String WRONG_ROLE = "it cannot run with this node id";
 
     private static final String HALF_REPLACED = "its state is partly replaced. ";
 

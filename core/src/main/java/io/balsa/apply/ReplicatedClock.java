@@ -93,7 +93,8 @@ final class ReplicatedClock implements Timers {
     public void schedule(final long timerId, final long expiryMs) {
         calls.checkApplying();
         if (expiryMs == NOT_SCHEDULED) {
-            throw new IllegalArgumentException("a timer needs a time: timerId=" + timerId + ", timeMs=" + expiryMs);
+            throw new IllegalArgumentException(
+                    "the expiry time of a timer is invalid: timerId=" + timerId + ", timeMs=" + expiryMs);
         }
         timers.put(timerId, Math.max(expiryMs, timeMs + 1));
     }

@@ -19,7 +19,7 @@ public final class CommandTooLargeException extends ClientException {
 
     static String text(final int length, final int limit) {
         return "command or query too large: length=" + length + ", limit=" + limit
-                + "; send less at a time, or raise max.command.bytes on every node";
+                + "; send a smaller request, or raise max.command.bytes on every node";
     }
 
     /** Returns the length of the command or query in bytes. */

@@ -139,8 +139,8 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
     private ClientException interrupted() {
         final String text = "interrupted during a request to the leader: request=" + name;
         return inDoubt > 0
-                ? new IndeterminateOutcomeException(text + "; it may or may not have been done")
-                : new ClientException(text + "; it was not done");
+                ? new IndeterminateOutcomeException(text + "; it may or may not have taken effect")
+                : new ClientException(text + "; it had no effect");
     }
 
     /**
@@ -151,7 +151,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
         if (inDoubt == 0) {
             return new ClientException(reason);
         }
-        return new IndeterminateOutcomeException("a request to the leader may or may not have been done: request="
+        return new IndeterminateOutcomeException("a request to the leader may or may not have taken effect: request="
                 + name + "; check the members. An earlier attempt may have"
                 + " succeeded, but the leader rejected the retry: " + reason);
     }
@@ -161,7 +161,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
                 + TimeUnit.NANOSECONDS.toMillis(config.requestTimeoutNs()) + ", members=" + config.members()
                 + ", problems=" + leader.problems() + ", last refusal=" + lastRefusal;
         if (inDoubt > 0) {
-            return new IndeterminateOutcomeException("a request to the leader may or may not have been done: "
+            return new IndeterminateOutcomeException("a request to the leader may or may not have taken effect: "
                     + circumstances + "; check the members, and repeat it. A node of an older release"
                     + " closes the connection if it does not know the request");
         }

@@ -279,8 +279,8 @@ public final class PipelinedClient implements AutoCloseable {
         final boolean isIdle = leader.isUp() && commands.size() + queries.size() == 0;
         if (isIdle && !commands.isConnected()) {
             return "the leader has not opened a session in time: leader=" + leader.address() + ", " + timeout
-                    + "; check that a majority stores its entries, and a second zone if commits need one,"
-                    + " or raise the request timeout";
+                    + "; check that a majority of the nodes can store entries, and that two zones are reachable"
+                    + " if commits need two, or raise the request timeout";
         }
         if (isIdle) {
             return "the leader was found too late: leader=" + leader.address() + ", " + timeout

@@ -238,7 +238,7 @@ final class RequestPump implements Runnable, ReplyHandler {
                         status,
                         new ResponseLostException(
                                 "response to the query exceeds max.response.bytes of the node, or the memory of this"
-                                        + " process; request less at a time"));
+                                        + " process; query less data at a time"));
             case TOO_OLD ->
                 request.fail(status, new StateTooOldException(buffer.getStringWithoutLengthUtf8(offset, length)));
             default -> request.fail(status, new NoLeaderException(client.whyNotSent()));

@@ -93,7 +93,8 @@ public final class StatusProbe implements AutoCloseable {
         try {
             return new StatusProbe(parsed, clusterId, sockets.openSelector());
         } catch (final IOException e) {
-            throw new ClientException("node cannot be asked: address=" + address + ", reason=" + e.getMessage(), e);
+            throw new ClientException(
+                    "the request to the node failed: address=" + address + ", reason=" + e.getMessage(), e);
         }
     }
 
@@ -191,11 +192,12 @@ public final class StatusProbe implements AutoCloseable {
         try {
             askAgainIfCut(deadlineNs, question, isAnswered);
         } catch (final IOException e) {
-            throw new ClientException("node cannot be asked: address=" + address + ", reason=" + e.getMessage(), e);
+            throw new ClientException(
+                    "the request to the node failed: address=" + address + ", reason=" + e.getMessage(), e);
         }
         if (!isAnswered.getAsBoolean()) {
-            throw new ClientException("node cannot be asked: address=" + address + ", reason=no answer within "
-                    + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms");
+            throw new ClientException("the request to the node failed: address=" + address
+                    + ", reason=no answer within " + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms");
         }
     }
 

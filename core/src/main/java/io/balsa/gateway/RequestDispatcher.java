@@ -237,7 +237,7 @@ final class RequestDispatcher {
                 connection,
                 RefusalReason.FRAME_TOO_LARGE,
                 "frame too large: limit of a command=" + config.maxCommandBytes() + ", limit of the frame="
-                        + config.connectionBufferBytes() + ", nodeId=" + config.nodeId() + "; send less at a time");
+                        + config.connectionBufferBytes() + ", nodeId=" + config.nodeId() + "; send a smaller request");
     }
 
     /** Rejects a client that exceeds the connection limit. Called as soon as that client requests anything other than the status. */

@@ -92,7 +92,9 @@ final class ChunkLayout {
         final int least = number < shape.chunkCount()
                 ? partLength
                 : Math.max(HEADER_LENGTH, partLength - SnapshotHead.LENGTH) + 1;
-        return length < least || length > partLength ? "a length of " + length + " in a chunk of " + partLength : null;
+        return length < least || length > partLength
+                ? "an invalid length of " + length + " bytes in a chunk of " + partLength + " bytes"
+                : null;
     }
 
     private static int compute(final DirectBuffer chunk, final int partLength, final FrameChecksum checksum) {

@@ -73,7 +73,7 @@ class CommandVersionTest {
             assertThatThrownBy(replica::applyAll)
                     .isInstanceOf(ApplyException.class)
                     .hasMessageContaining("type=VERSION")
-                    .hasMessageContaining("version=2, newest that it applies=1")
+                    .hasMessageContaining("version=2, newest supported version=1")
                     .hasMessageEndingWith("Start it with the release that the other nodes run");
         }
 
@@ -108,7 +108,7 @@ class CommandVersionTest {
         final Replica reader = new Replica(1);
 
         assertThatThrownBy(reader::loadSnapshot)
-                .hasMessageContaining("version=2, newest that it applies=1")
+                .hasMessageContaining("version=2, newest supported version=1")
                 .hasMessageEndingWith("Start it with the release that the other nodes run");
 
         assertThat(reader.loads).isZero();
@@ -133,7 +133,7 @@ class CommandVersionTest {
     void shouldRejectAMachineWithAnInvalidVersion() {
         assertThatThrownBy(() -> new Replica(-1)).hasMessageContaining("version=-1");
         assertThatThrownBy(() -> new Replica(StateMachine.MAX_COMMAND_VERSION + 1))
-                .hasMessageContaining("version=65535; return 0 to 65534");
+                .hasMessageContaining("version=65535; return a version from 0 to 65534");
         assertThat(new Replica(StateMachine.MAX_COMMAND_VERSION).apply.commandVersion())
                 .isZero();
     }

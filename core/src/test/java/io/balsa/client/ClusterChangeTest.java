@@ -79,7 +79,7 @@ class ClusterChangeTest {
         assertThatThrownBy(unknown::join)
                 .hasCauseInstanceOf(IndeterminateOutcomeException.class)
                 .hasMessageContainingAll(
-                        "may or may not have been done: request=REMOVE 9", "OUTCOME_UNKNOWN after [REMOVE 9, ");
+                        "may or may not have taken effect: request=REMOVE 9", "OUTCOME_UNKNOWN after [REMOVE 9, ");
     }
 
     /** The next leader may have the entry of the first request in its log, and commits it after its rejection. */
@@ -95,7 +95,7 @@ class ClusterChangeTest {
 
         assertThatThrownBy(asked::join)
                 .hasCauseInstanceOf(IndeterminateOutcomeException.class)
-                .hasMessageContainingAll("may or may not have been done: request=REMOVE 9", "after [REMOVE 9]");
+                .hasMessageContainingAll("may or may not have taken effect: request=REMOVE 9", "after [REMOVE 9]");
     }
 
     /** A node of an older release closes the connection if it does not know a message. */

@@ -85,7 +85,7 @@ class SnapshotRequestTest {
             assertThatThrownBy(() -> SnapshotRequest.send(ClientConfig.of(cluster.members())))
                     .isInstanceOf(ClientException.class)
                     .hasMessageContaining("interrupted")
-                    .hasMessageContaining("not done");
+                    .hasMessageContaining("it had no effect");
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }

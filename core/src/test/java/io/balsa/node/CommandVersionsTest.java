@@ -131,7 +131,7 @@ class CommandVersionsTest {
                         cluster.write();
                     })
                     .rootCause()
-                    .hasMessageContaining("version=1, newest that it applies=0");
+                    .hasMessageContaining("version=1, newest supported version=0");
         }
     }
 

@@ -180,7 +180,7 @@ class WitnessNodeTest {
         cluster.start(3, WITNESS.andThen(config -> config.dataDirectory(Path.of("/empty"))));
 
         assertThatThrownBy(() -> cluster.await(() -> false))
-                .hasStackTraceContaining("an empty data directory; the node stops: it cannot run with this id")
+                .hasStackTraceContaining("an empty data directory; the node stops: it cannot run with this node id")
                 .rootCause()
                 .hasMessageContaining("its id belongs or belonged to a full node");
     }
