@@ -51,7 +51,7 @@ public final class KvLock implements AutoCloseable {
             return isTaken ? new KvLock(client, KvRange.key(key), token, renewal) : null;
         } finally {
             if (!isTaken) {
-                renewal.close();
+                release(renewal);
             }
         }
     }
@@ -142,6 +142,10 @@ public final class KvLock implements AutoCloseable {
     /** Releases the lock. If the cluster cannot be reached, the lock is released when its lease ends. */
     @Override
     public void close() {
+        release(renewal);
+    }
+
+    private static void release(final KvRenewal renewal) {
         try {
             renewal.close();
         } catch (final ClientException e) {

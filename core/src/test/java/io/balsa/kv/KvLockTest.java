@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.NoLeaderException;
 import io.balsa.client.ReadMode;
 import io.balsa.kv.store.HistoryLimits;
 import io.balsa.testing.Spin;
@@ -115,6 +116,43 @@ class KvLockTest {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    @Test
+    void shouldReportWhyTheWaitEndedWhenTheLeaseCannotBeRevoked() throws Exception {
+        final KvHarness kv = new KvHarness();
+        kv.raiseVersion(KvRequestLayout.COMMAND_VERSION);
+        try (KvClient client = KvHistoryTest.clientOf(kv);
+                KvClient waiter = clientThatCannotRevoke(kv);
+                KvLock lock = lock(client)) {
+            assertThat(lock).isNotNull();
+
+            assertThat(waiter.lock("job", new byte[0], LONG, Duration.ZERO)).isNull();
+
+            Thread.currentThread().interrupt();
+            assertThatThrownBy(() -> lock(waiter)).isInstanceOf(InterruptedException.class);
+        }
+    }
+
+    /** Returns a client that finds no leader when it revokes a lease. */
+    private static KvClient clientThatCannotRevoke(final KvHarness kv) {
+        return new KvClient(
+                command -> {
+                    if (KvRequestLayout.operation(new UnsafeBuffer(command), 0) == KvRequestLayout.LEASE_REVOKE) {
+                        throw new NoLeaderException("no leader");
+                    }
+                    synchronized (kv) {
+                        kv.apply(command);
+                        return kv.responseBytes();
+                    }
+                },
+                query -> {
+                    synchronized (kv) {
+                        kv.query(new UnsafeBuffer(query), 0, query.length);
+                        return kv.responseBytes();
+                    }
+                },
+                () -> {});
     }
 
     private static @Nullable KvLock lock(final KvClient client) throws InterruptedException {
