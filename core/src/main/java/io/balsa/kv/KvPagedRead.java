@@ -69,7 +69,7 @@ public final class KvPagedRead {
             final KvRecord last = records.get(records.size() - 1);
             return KvRead.of(KvRange.key(last.key()))
                     .revision(revision)
-                    .valueFrom(last.value().length)
+                    .valueFrom(valueEnd(last))
                     .toQuery(changeCount);
         }
         return isCut ? read.continued(revision, records).toQuery(changeCount) : null;
@@ -136,9 +136,7 @@ public final class KvPagedRead {
         hasMore = part.hasMore();
         isCut = part.isCut();
         // Only the last record of a response can have an incomplete value.
-        isValueCut = read.hasValues()
-                && !part.records().isEmpty()
-                && !records.get(records.size() - 1).isWhole();
+        isValueCut = read.hasValues() && !part.records().isEmpty() && lacksBytes(records.get(records.size() - 1));
     }
 
     /**
@@ -161,6 +159,15 @@ public final class KvPagedRead {
         final byte[] value = Arrays.copyOf(found.value(), done + part.length);
         System.arraycopy(part, 0, value, done, part.length);
         records.set(last, found.with(value));
-        isValueCut = !records.get(last).isWhole();
+        isValueCut = lacksBytes(records.get(last));
+    }
+
+    private boolean lacksBytes(final KvRecord found) {
+        return valueEnd(found) < found.valueLength();
+    }
+
+    /** Returns the offset in the whole value after the last byte that was read. */
+    private int valueEnd(final KvRecord found) {
+        return read.valueOffset() + found.value().length;
     }
 }

@@ -90,8 +90,19 @@ public final class KvRead implements KvOperation {
         return this;
     }
 
-    /** In a read of a single key, skips the bytes of the value before this offset. Use it for a value that is larger than a response. */
+    /**
+     * Skips the bytes of the value before this offset. Use it for a value that is larger than a response.
+     *
+     * @throws IllegalStateException if this is not a read of a single key
+     * @throws IllegalArgumentException if the offset is negative
+     */
     public KvRead valueFrom(final int offset) {
+        if (!range.isOneKey()) {
+            throw new IllegalStateException("valueFrom needs a read of a single key; use KvRange.key");
+        }
+        if (offset < 0) {
+            throw new IllegalArgumentException("value offset out of range: offset=" + offset + "; use 0 or more");
+        }
         options[VALUE_OFFSET] = offset;
         return this;
     }
@@ -114,6 +125,10 @@ public final class KvRead implements KvOperation {
 
     long revision() {
         return revision;
+    }
+
+    int valueOffset() {
+        return (int) options[VALUE_OFFSET];
     }
 
     boolean hasValues() {

@@ -47,6 +47,29 @@ class KvPagedReadTest {
         assertThat(all.records()).hasSize(2).allMatch(found -> found.value().length == LARGE.length);
     }
 
+    @Test
+    void shouldReturnTheRestOfAValueFromAnOffset() {
+        final byte[] value = new byte[LARGE.length];
+        new Random(1).nextBytes(value);
+        client.put(KEY, value);
+
+        for (final int offset : new int[] {0, 1, value.length - 2, value.length}) {
+            final KvRecords found = client.read(KvRead.of(KvRange.key(KEY)).valueFrom(offset));
+
+            assertThat(found.records().get(0).value()).isEqualTo(Arrays.copyOfRange(value, offset, value.length));
+        }
+    }
+
+    @Test
+    void shouldRejectAValueOffsetWhenItIsNegativeOrTheReadHasARange() {
+        assertThatThrownBy(() -> KvRead.of(KvRange.prefix("a")).valueFrom(1))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("single key");
+        assertThatThrownBy(() -> KvRead.of(KvRange.key(KEY)).valueFrom(-1))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("offset=-1");
+    }
+
     /** No revision has this value, so the rest of it cannot be read. */
     @Test
     void shouldKeepThePartOfAValueWhenTheTransactionReplacesIt() {
