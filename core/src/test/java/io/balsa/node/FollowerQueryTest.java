@@ -56,7 +56,8 @@ class FollowerQueryTest {
             readAndExpect(cluster, followerId, 1, "without reads on followers");
             assertThat(log.linesWith("queries go to the leader"))
                     .hasSize(2)
-                    .allMatch(line -> line.contains("ask the leader") && line.contains("without peer.version"));
+                    .allMatch(line ->
+                            line.contains("ask the leader") && line.contains("remove the setting peer.version"));
 
             restart(cluster, 6 - leaderId - followerId);
             restart(cluster, leaderId);
