@@ -16,7 +16,8 @@ import java.util.function.Consumer;
  * Runs the jobs that are due, on the leader.
  *
  * <p>A job is removed after it has run. If it throws an exception, it is repeated. If the node fails before the removal, the next
- * leader repeats the job. So a job must have the same effect if it is repeated; the other system can recognise it by its id.
+ * leader repeats the job. So a job must have the same effect if it is repeated; a system that the job calls can recognise the repeat by the
+ * job's id.
  */
 public final class JobRunner extends TimerTask implements LeadershipListener, AutoCloseable {
     private static final Logger LOG = System.getLogger(JobRunner.class.getName());
@@ -52,7 +53,7 @@ public final class JobRunner extends TimerTask implements LeadershipListener, Au
                 client.query(Jobs.State.DUE).forEach(this::runJob);
             }
         } catch (final ClientException e) {
-            // The cluster has no leader at the moment, or another one. The job stays due until one has removed it.
+            // There is no leader at the moment, or another node leads. The job stays due until a leader removes it.
         }
     }
 

@@ -28,7 +28,7 @@ public final class Jobs
     /** Removes a job, because it is done or no longer wanted. */
     public record Remove(long id) implements Command {}
 
-    /** The state of a job. As a query, it returns the oldest jobs in this state: at most 50, so that they fit into a response. */
+    /** The state of a job. A query names a state and returns the oldest jobs in it: at most 50, so that they fit into a response. */
     public enum State {
         WAITING,
         DUE
@@ -37,7 +37,7 @@ public final class Jobs
     /** A job. Its id is the log index of the command that added it. */
     public record Job(long id, String name, long sessionId, State state) {}
 
-    /** What the nodes and their clients share. */
+    /** The codecs that both the nodes and their clients use. */
     public static final Codecs<Command, State, List<Job>> CODECS = new Codecs<>(
             JacksonCodec.of(Command.class), JacksonCodec.of(State.class), JacksonCodec.of(new TypeReference<>() {}));
 

@@ -9,7 +9,7 @@ import io.balsa.typed.TypedStateMachine;
 import io.balsa.typed.codecs.JacksonCodec;
 import java.util.TreeMap;
 
-/** Accounts and their balances. Commands change them, queries are names of accounts, and results are balances. */
+/** Accounts and their balances. Commands change the accounts. A query is the name of an account, and a result is a balance. */
 public final class Ledger implements TypedStateMachine<Ledger.Command, String, Long> {
     /** Changes the ledger. */
     public sealed interface Command {}
@@ -20,7 +20,7 @@ public final class Ledger implements TypedStateMachine<Ledger.Command, String, L
     /** Moves money to another account. Results in the new balance of the payer. */
     public record Transfer(String from, String to, long amount) implements Command {}
 
-    /** What the nodes and their clients share. */
+    /** The codecs that both the nodes and their clients use. */
     public static final Codecs<Command, String, Long> CODECS =
             new Codecs<>(JacksonCodec.of(Command.class), Codec.STRING, Codec.LONG);
 

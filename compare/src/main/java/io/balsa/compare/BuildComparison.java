@@ -46,7 +46,7 @@ public final class BuildComparison {
     /**
      * Creates a comparison.
      *
-     * @param place folder for reports and stored copies of builds
+     * @param place folder for the reports and for the stored copies of builds
      * @param effort length of each fork
      * @param minutes approximate duration of the comparison
      * @param question the question to answer, with its margin

@@ -40,8 +40,8 @@ interface ApiCall<A> {
     boolean isCancelled();
 
     /**
-     * Returns whether the client reads fast enough for another answer of about this length. If so, the answer will not wait in memory for
-     * long.
+     * Returns whether the client reads fast enough to get another answer of about {@code bytes} bytes. If so, the answer will not wait in
+     * memory for long.
      */
     boolean isReady(long bytes);
 
@@ -57,7 +57,7 @@ interface ApiCall<A> {
         /** The client will send no more requests. It may still wait for answers. */
         void onLastRequest();
 
-        /** Called after {@link #isReady} has returned false, when it may be true again. */
+        /** Called when {@link #isReady} may return true again, after it has returned false. */
         default void onReady() {}
 
         /** The client is gone or has ended the call. */

@@ -39,7 +39,7 @@ final class ApiServer implements AutoCloseable {
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
     /**
-     * The heap size divided by this number is the base for three memory limits: for requests, for answers of streams, and for unary
+     * Three memory limits are computed from the heap size divided by this number. They limit requests, answers of streams, and unary
      * answers. The gateway copies a request twice on its way to the store.
      */
     private static final int HEAP_PARTS = 6;

@@ -216,15 +216,15 @@ final class AuthService {
                 .join());
     }
 
-    /** Returns whether clients need a user. Every client may ask this. */
+    /** Returns whether clients must log in as a user. Every client may ask this. */
     private AuthStatusResponse status() {
         final KvUsers.Version version = newestRights();
         return new AuthStatusResponse(header(), version.rights().isEnabled(), version.number() + 1);
     }
 
     /**
-     * Reads the rights without logging in. Only the local node allows this, so the method first waits until the local node has applied the
-     * newest changes.
+     * Reads the rights without logging in. This is possible only on the local node, so the method first waits until that node has applied
+     * the newest changes.
      */
     private KvUsers.Version newestRights() {
         access.catchUp().join();
@@ -254,8 +254,8 @@ final class AuthService {
     }
 
     private UnaryOperator<KvRights> changePassword(final UserChangePasswordRequest request) {
-        // As in etcd 3.5, a user cannot log in after a change to an empty password. But a new user can have an empty
-        // password.
+        // As in etcd 3.5, a user whose password was changed to an empty one cannot log in. But a new user can have an
+        // empty password.
         final KvPassword password = request.password().isEmpty() ? null : KvPassword.of(request.password());
         return rights -> rights.withUser(
                 request.name(),

@@ -93,8 +93,8 @@ final class DatabaseExport {
             places.add(new Place(found.modRevision(), offset, bytes.length));
             offset += bytes.length;
             if (found.leaseId() != 0) {
-                // Add the lease as a placeholder, because it may end before this export reads the leases. If the file
-                // lacked the lease, etcd would keep the key forever.
+                // Add a placeholder for the lease, because the lease may end before this export reads the leases. If
+                // the file lacked the lease, etcd would keep the key forever.
                 leases.put(found.leaseId(), ENDED_TTL_S);
             }
         }

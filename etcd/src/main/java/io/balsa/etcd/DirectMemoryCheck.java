@@ -11,7 +11,7 @@ import org.agrona.BufferUtil;
  * Checks at the start that the node has direct memory left for clients. The buffers of connections are allocated later. Without this check,
  * the port would be open, but no request would get an answer.
  *
- * <p>The check counts the memory that the store uses as free memory. The reason is that a node with a full store must still start, so that
+ * <p>For this check, the memory of the store counts as free. The reason is that a node with a full store must still start, so that
  * clients can delete keys.
  *
  * <p>Threading: stateless.
@@ -52,7 +52,7 @@ final class DirectMemoryCheck {
             final long freeBytes = StateMemory.freeBytes();
             final long missingBytes = neededBytes - store.reservedBytes();
             if (missingBytes > Math.max(0, freeBytes)) {
-                // Unused buffers count as used until they are collected. An allocation makes the JVM collect them.
+                // Unused buffers keep their memory until they are collected. An allocation makes the JVM collect them.
                 BufferUtil.free(ByteBuffer.allocateDirect((int) Math.min(Integer.MAX_VALUE, missingBytes)));
             }
             return access;

@@ -31,8 +31,8 @@ public final class EtcdGateway implements KvGateway {
 
     private static final int MAX_THREADS = 4;
     /**
-     * Maximum time between two checks for changes. It can be long, because the store wakes the thread that serves the watches at each new
-     * revision.
+     * Maximum time between two checks for changes. It can be long, because at each new revision the store wakes the thread that serves the
+     * watches.
      */
     private static final long MAX_WATCH_PAUSE_MS = 1000;
 

@@ -3,8 +3,8 @@ package io.balsa.etcd;
 import io.balsa.node.RaftNode;
 
 /**
- * Detects that this node has known no leader for longer than an election takes. The calls that need a leader then fail, so that their
- * clients try another node.
+ * Detects that this node has been without a leader for longer than the time that an election takes. The calls that need a leader then fail,
+ * so that their clients try another node.
  *
  * <p>Threading: {@link #tick} is called by one thread, and all other methods by any thread.
  */

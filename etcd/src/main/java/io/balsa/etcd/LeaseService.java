@@ -100,7 +100,7 @@ final class LeaseService {
                 .thenApply(response -> new LeaseRevokeResponse(header(response)));
     }
 
-    /** Reads a lease and its keys after the given key. Sends more queries if the keys do not fit into one response. */
+    /** Reads a lease, and those of its keys that follow the given key. Sends more queries if the keys do not fit into one response. */
     private CompletableFuture<LeaseTimeToLiveResponse> readKeys(
             final StoreAccess access,
             final LeaseTimeToLiveRequest request,
@@ -133,7 +133,7 @@ final class LeaseService {
                 });
     }
 
-    /** Reads all leases after the given id, with as many queries as necessary. */
+    /** Reads all leases whose ids follow the given id, with as many queries as necessary. */
     private CompletableFuture<LeaseLeasesResponse> leases(
             final StoreAccess access, final long afterId, final List<KvLease> leases) {
         return access.query(KvLeaseLayout.leases(afterId), ReadMode.LINEARIZABLE)

@@ -58,7 +58,8 @@ final class Locks {
     }
 
     /**
-     * Acquires a lock. If the returned future is cancelled, the client leaves the queue. If it has just got the lock, it releases the lock.
+     * Acquires a lock. If the returned future is cancelled, the client leaves the queue. If the client has just got the lock, the
+     * cancellation releases the lock.
      *
      * @param name name of the lock
      * @param leaseId lease of the client, or 0 for a new lease. A client that already waits with this lease keeps its place. A client that
@@ -84,8 +85,8 @@ final class Locks {
             final byte[] name, final long leaseId, final byte[] value, final CompletableFuture<ClientKey> acquired) {
         final KvLockKeys keys = new KvLockKeys(name);
         final byte[] key = keys.key(leaseId);
-        // To find the holder, the store must read the keys of all waiting clients. So look for it only if the client's
-        // key exists already.
+        // To find the holder, the store must read the keys of all waiting clients. So look for the holder only if the
+        // client's key exists already.
         final KvTxn transaction = KvTxn.create()
                 .then(
                         KvTxn.create()
@@ -117,8 +118,8 @@ final class Locks {
     }
 
     /**
-     * Waits until a client holds the lock. If the client gets an error or cancels the call, its key is deleted. Otherwise, a client would
-     * get the lock without expecting it. The key remains if another call, such as a retry, has written it afterwards.
+     * Waits until a client holds the lock. If the client gets an error or cancels the call, its key is deleted. Without that deletion, the
+     * client would get the lock without expecting it. The key remains if another call, such as a retry, has written it afterwards.
      *
      * @param written revision at which this call has written the key
      */
@@ -161,8 +162,9 @@ final class Locks {
     }
 
     /**
-     * Checks that a client still has its key. Otherwise, the next client may hold the lock already. If another call has written the key
-     * after this call, that other call could still fail and delete the key. To prevent this, this method writes the key again.
+     * Checks that the client's key still exists. If the key is gone, the next client may hold the lock already. If another call has written
+     * the key later than this call, that other call would delete the key on a failure. To prevent that deletion, this method writes the key
+     * again.
      */
     private CompletionStage<Void> confirm(final ClientKey own, final long written) {
         final byte[] query = KvLockKeys.own(own.key, own.token).toQuery();

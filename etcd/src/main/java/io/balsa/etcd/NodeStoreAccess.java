@@ -99,8 +99,8 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
 
     /**
      * Makes a store keep its whole history, unless its history is already turned on. The query for the current history limits must be
-     * linearizable, because a node that is behind may not know them yet. Otherwise, each restart of a node could replace the limits that a
-     * user has set.
+     * linearizable, because a node that is behind may not know them yet. With an outdated answer, each restart of a node could replace the
+     * limits that a user has set.
      */
     static CompletableFuture<?> startHistory(final StoreAccess store) {
         return store.query(KvLogin.asThisProcess(KvState.toQuery()), ReadMode.LINEARIZABLE)

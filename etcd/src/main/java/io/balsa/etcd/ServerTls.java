@@ -47,7 +47,8 @@ final class ServerTls {
     }
 
     /**
-     * Reads the PEM files that the settings name. If there are authorities, clients need a certificate from one of them.
+     * Reads the PEM files that the settings name. If the settings name certificate authorities, each client needs a certificate from one of
+     * them.
      *
      * @return null if there are no such settings
      * @throws IllegalArgumentException if a setting is missing, or a file is not usable; the message names it

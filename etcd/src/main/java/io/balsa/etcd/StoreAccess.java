@@ -24,7 +24,7 @@ interface StoreAccess {
     /** Sends a query to this node. */
     CompletableFuture<byte[]> query(byte[] query, ReadMode mode);
 
-    /** Completes when this node has applied all commands that any node has answered before this call. Needs no rights. */
+    /** Completes when this node has applied every command that was answered before this call, by any node. Needs no rights. */
     default CompletableFuture<?> catchUp() {
         return query(KvState.toQuery(), ReadMode.LINEARIZABLE);
     }

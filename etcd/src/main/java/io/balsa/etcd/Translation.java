@@ -33,8 +33,8 @@ final class Translation {
     private Translation() {}
 
     /**
-     * Converts etcd's pair of key and range end to a range. An empty end means only the key itself, and a zero byte means all keys from the
-     * key on.
+     * Converts etcd's pair of key and range end to a range. An empty end selects only the key itself. An end that is a single zero byte
+     * selects the key and all higher keys.
      */
     static KvRange range(final byte[] key, final byte[] end) {
         TxnChecks.checkLength(key);

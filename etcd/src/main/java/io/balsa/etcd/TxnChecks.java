@@ -81,8 +81,8 @@ final class TxnChecks {
     }
 
     /**
-     * Returns the keys and ranges that a list of operations can change. No key may be written twice, or written and deleted, because the
-     * order would then matter. Only one branch of a nested transaction is executed, so both branches may write the same keys.
+     * Returns the keys and ranges that a list of operations can change. No key may be written twice, or be both written and deleted,
+     * because the order would then matter. Only one branch of a nested transaction is executed, so both branches may write the same keys.
      */
     private static Changes changes(final List<RequestOp> operations) {
         final Changes changes = new Changes(new TreeSet<>(Arrays::compareUnsigned), new ArrayList<>());

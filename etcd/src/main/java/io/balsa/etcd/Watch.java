@@ -61,8 +61,8 @@ final class Watch implements KvWatcher {
     }
 
     /**
-     * Returns whether a progress notice with this revision may be sent. After a reconnect, the client restarts the watch after the revision
-     * of the last notice. So a notice with an older revision would make the client receive changes twice.
+     * Returns whether a progress notice with this revision may be sent. When the client reconnects, it resumes the watch from the revision
+     * that follows the last notice. So a notice with an older revision would make the client receive changes twice.
      */
     boolean allowsProgress(final long revision) {
         return revision >= knownRevision;

@@ -177,7 +177,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
 
     /**
      * Answers a waiting progress request, unless a watch has already reached a higher revision than the answer would report. The client
-     * applies the answer to all watches of the stream.
+     * takes the answer as valid for all watches of the stream.
      */
     synchronized void answerProgress() {
         if (isProgressRequested) {
@@ -252,7 +252,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         });
     }
 
-    /** Ends the stream if the client has asked that its call ends when the node has no leader. */
+    /** Called when the node has no leader. Ends the stream if the client's call needs a leader. */
     void onLeaderLost() {
         if (call.needsLeader()) {
             end(EtcdError.NO_LEADER.status());

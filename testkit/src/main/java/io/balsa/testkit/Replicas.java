@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the replicas of one run get the same results from the same commands. The first node that applies a command defines the
- * expected result for all others. Its state is complete: it has applied all earlier commands, or has loaded a snapshot that contains them.
+ * expected result for all others. The state of that node is complete: it has applied all earlier commands, or has loaded a snapshot that
+ * contains them.
  *
  * <p>Threading: one thread.
  */
@@ -48,7 +49,7 @@ final class Replicas<C, Q, R> {
      * @param before hash of the state, the events and the timers before the command
      * @param hash hash of the state afterwards, 0 if not computed
      * @param events hash of the events since the previous command, 0 if there are none
-     * @param timers hash of all changes of timers so far, 0 if there are none
+     * @param timers hash of all starts and stops of timers so far, 0 if there are none
      */
     record Applied(
             int nodeId,

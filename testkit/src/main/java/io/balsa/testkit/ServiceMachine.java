@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs two state machines on one node: that of a service, and that of the simulator. The simulator's state machine stores registers, which its
- * clients read and write. For each command to the registers, the service gets one generated command. Within a run, that command depends only on
- * the log index.
+ * clients read and write. For each command to the registers, the service gets one generated command. Within a run, the generated command
+ * depends only on the log index.
  */
 class ServiceMachine implements SessionStateMachine {
     /**
      * Length of the head of a snapshot, which has six fields. The first two are the index of the last command and a hash of the state. The
      * next two are the number of timers that expired after that command, and a hash of the events sent after it. The fifth says whether the
-     * node had the previous build. The last is a hash of the changes of timers.
+     * node had the previous build. The last is a hash of all starts and stops of timers.
      */
     private static final int HEAD_LENGTH = 6 * Long.BYTES;
 

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>All nodes share one JVM. So they also share static fields and the iteration order of {@code Set.of} and {@code Map.of}. In separate
- * JVMs, static fields and this order can differ, and so can the replicas. The simulation cannot find these differences.
+ * JVMs, static fields and this order can differ, and then the replicas can differ too. The simulation cannot find these differences.
  *
  * <p>Threading: immutable. Each run uses the calling thread only.
  *
@@ -127,7 +127,8 @@ public final class Simulated<C, Q, R> {
      *
      * @param previous creates a state machine of the previous build, like the supplier in {@link #cluster}. A typed state machine may use its
      *     own copies of the command classes
-     * @throws IllegalArgumentException if only the new build uses the clock, and would start it while the previous build still runs
+     * @throws IllegalArgumentException if only the new build uses the clock of the cluster, and would start that clock while the previous
+     *     build still runs
      */
     public Simulated<C, Q, R> upgradedFrom(final Supplier<? extends StateMachine> previous) {
         try (StateMachine old = previous.get();
@@ -157,7 +158,7 @@ public final class Simulated<C, Q, R> {
     }
 
     /**
-     * Executes the runs, with the seeds from 1 on.
+     * Executes the runs, with the seeds 1, 2, 3 and so on.
      *
      * @throws AssertionError if a run fails. The message names the problem and the faults that cause it. It also contains a call that repeats
      *     the run, and the path of a page that shows the run

@@ -8,7 +8,7 @@ import java.util.List;
  * A kept build: a stored copy of compiled code. Later builds do not change the copy, so its benchmarks can run at any time.
  *
  * @param jar a jar whose manifest names the whole class path
- * @param label name for the user: a branch, a file, or the name of a baseline
+ * @param label the name that the user sees: a branch, a file, or the name of a baseline
  * @param commit full hash, or {@code unknown}
  * @param dirty whether the sources had uncommitted changes
  */

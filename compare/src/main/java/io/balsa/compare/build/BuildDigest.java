@@ -29,7 +29,7 @@ public final class BuildDigest {
     /** Returns the digest of a jar. For a kept build, this is the digest of everything on its class path. */
     public static String of(final Path jar) throws IOException {
         if (!Files.isRegularFile(jar)) {
-            return jar.toString(); // Not a file, but the class path of this process.
+            return jar.toString(); // The path is not a file: it stands for the class path of this process.
         }
         try (JarFile file = new JarFile(jar.toFile())) {
             final String noted = file.getManifest() == null

@@ -38,7 +38,7 @@ public final class BuildStore {
 
     private final Path folder;
 
-    /** Creates a store. The folder is created with the first build. */
+    /** Creates a store. The folder is created when the first build is stored. */
     public BuildStore(final Path folder) {
         this.folder = folder;
     }
@@ -154,8 +154,8 @@ public final class BuildStore {
     }
 
     /**
-     * Returns the class path, plus the jars that the manifests of its jars name. A manifest uses relative paths, so a jar that is copied to
-     * another folder would no longer find those jars.
+     * Returns the class path, plus the jars that are listed in the manifests of its jars. A manifest uses relative paths, so a jar that is
+     * copied to another folder would no longer find those jars.
      */
     private static List<Path> complete(final List<Path> classPath) throws IOException {
         final List<Path> all = new ArrayList<>();
@@ -190,7 +190,7 @@ public final class BuildStore {
      */
     private static boolean isRelease(final Path jar) throws IOException {
         final Path origins =
-                jar.resolveSibling("_remote.repositories"); // Contains NAME>REPOSITORY=, or NAME>= after mvn install.
+                jar.resolveSibling("_remote.repositories"); // Has NAME>REPOSITORY=; mvn install writes NAME>= there.
         if (!Files.exists(origins) || jar.toString().contains("SNAPSHOT")) {
             return false;
         }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the first slow commit in a series, by bisection.
  *
- * <p>Each step compares one commit with the good commit before the series. If a comparison has no clear result, the search stops and
- * returns the commits that may still be the cause.
+ * <p>Each step compares one commit with the good commit, which precedes the series. If a comparison has no clear result, the search stops
+ * and returns the commits that may still be the cause.
  */
 public final class Bisection {
     private final List<String> commits;

@@ -35,7 +35,7 @@ public final class CommitTree implements AutoCloseable {
         boolean done = false;
         try {
             tree.remove();
-            // Git needs two --force if a killed checkout has left this path registered and locked.
+            // Git needs --force twice if a killed checkout has left this path registered and locked.
             git.carryOut(
                     "the commit cannot be checked out: commit=" + commit,
                     "worktree",

@@ -33,7 +33,7 @@ public final class Comparison {
     private final ComparisonPlan plan;
     private final Instant startedAt;
 
-    /** Forks that ran earlier. They belong to a baseline, or to the comparison that is continued. */
+    /** Forks that ran earlier. They belong to a baseline, or to the comparison that is being resumed. */
     private final List<ForkRecord> earlier = new ArrayList<>();
 
     /**

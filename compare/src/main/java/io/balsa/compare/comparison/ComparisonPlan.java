@@ -19,7 +19,7 @@ public record ComparisonPlan(
     /** Minimum number of pairs of forks that a 95% confidence interval needs. Each block gives one pair. */
     private static final int FEWEST_BLOCKS = 6;
 
-    /** Number of verdicts on a benchmark that samples operations: one on its mean, and one on each percentile. */
+    /** Number of verdicts on a benchmark that times single operations: one on its mean, and one on each percentile. */
     private static final int SAMPLED_VERDICTS = 1 + Percentile.values().length;
 
     /**

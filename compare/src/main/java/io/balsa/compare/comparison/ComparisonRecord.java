@@ -20,8 +20,8 @@ import java.util.Map;
  * @param settings all settings of the comparison, by key; empty in old records
  * @param armA the arm that is the reference
  * @param armB the arm that is judged: the verdicts say whether it is slower than {@code armA}
- * @param verdicts one verdict per benchmark and percentile, after Holm's adjustment over all of them
- * @param allocations one per benchmark
+ * @param verdicts one verdict per benchmark and percentile; their p-values are adjusted together by Holm's method
+ * @param allocations the change in allocated memory, for each benchmark
  * @param problems why the comparison is invalid, one reason per line; empty if it is valid
  * @param remarks notes for the reader of the verdicts, one per line
  * @param cutShort whether the comparison was killed; the verdicts then use only the forks that had ended
@@ -125,8 +125,8 @@ public record ComparisonRecord(
      * One arm.
      *
      * @param name name of the arm in the records of its forks
-     * @param label name for the user: a branch, a commit, or the name of a baseline
-     * @param environment the environment in which it ran, with the commit and JVM flags of this arm
+     * @param label the name that the user sees: a branch, a commit, or the name of a baseline
+     * @param environment the environment in which the arm ran, with its commit and JVM flags
      */
     public record ArmRecord(String name, String label, Environment environment) {}
 }

@@ -78,8 +78,8 @@ final class Continuation {
     }
 
     /**
-     * Returns the largest number of pairs of forks that any verdict on a benchmark estimated to be necessary. This includes the verdicts on
-     * its percentiles. Their keys consist of the benchmark's key, a space and the percentile.
+     * Returns the largest estimate of the necessary pairs of forks, over all verdicts on a benchmark. This includes
+     * the verdicts on the benchmark's percentiles. Their keys consist of the benchmark's key, a space and the percentile.
      */
     private int advisedPairs(final String key) {
         return record.verdicts().stream()

@@ -62,7 +62,8 @@ final class ForkSession {
     }
 
     /**
-     * Runs blocks until the time is over. A benchmark stops earlier if its result is precise enough, and the other benchmarks get its time.
+     * Runs blocks until the time is over. A benchmark stops earlier if its result is precise enough. The other benchmarks then get its
+     * time.
      *
      * @param schedule the forks and their order
      * @param fewest number of blocks in which every benchmark runs, even if this takes long

@@ -48,7 +48,7 @@ public final class Judgement {
     }
 
     private static double seconds(final ComparisonRecord begun, final List<ForkRecord> forks) {
-        if (begun.question().look() > 1) { // Continued, maybe days later: do not count the pause.
+        if (begun.question().look() > 1) { // The comparison was resumed, maybe days later. Do not count the pause.
             return Math.rint(forks.stream().mapToDouble(ForkRecord::seconds).sum() * 10) / 10;
         }
         final Instant startedAt = Instant.parse(begun.startedAt());

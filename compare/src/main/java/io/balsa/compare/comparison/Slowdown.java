@@ -15,8 +15,7 @@ import java.util.Optional;
  * commits.
  *
  * @param key name of the verdict that showed the slowdown
- * @param size natural logarithm of the new time divided by the old time; 0 if the times are unchanged and the only regression is that
- *     threads now sleep
+ * @param size {@code ln(new time / old time)}; 0 if the times are unchanged and the only regression is that threads now sleep
  */
 public record Slowdown(String key, double size) {
     /** Returns the slowdown that is largest in relation to its margin; empty if there is none. */

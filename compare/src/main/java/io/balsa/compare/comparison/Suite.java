@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The running program: its repository, its jar, and its environment.
  *
  * @param home root of the repository
- * @param jar a copy of this program's jar, deleted at exit. All forks use this copy, so a new build cannot change their code
+ * @param jar a copy of this program's jar, deleted at exit. All forks use this copy, so rebuilding the jar cannot change their code
  * @param environment the environment of this machine
  */
 public record Suite(Path home, Path jar, Environment environment) {
@@ -35,7 +35,7 @@ public record Suite(Path home, Path jar, Environment environment) {
 
     /**
      * Copies the jar of this program. All later forks use the copy, including the forks that JMH starts. A command with several steps must call
-     * this first. Otherwise a build between two steps would change the measured code.
+     * this first. Otherwise, rebuilding the jar between two steps would change the measured code.
      *
      * @return the copy
      * @throws IOException if this program does not run from a jar

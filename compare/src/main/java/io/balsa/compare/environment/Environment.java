@@ -17,7 +17,7 @@ import java.util.Locale;
  * @param benchJvmArguments flags of the JVM that sends the load and runs the benchmarks
  * @param nodeJvmArguments flags of each node's JVM
  * @param commit full hash
- * @param dirty whether the work tree had uncommitted changes, except in {@code results}
+ * @param dirty whether the work tree had uncommitted changes outside {@code results}
  */
 public record Environment(
         int schemaVersion,
@@ -70,8 +70,8 @@ public record Environment(
     }
 
     /**
-     * Returns a name for the hardware: processor, cores and memory. Results are comparable only if this name is equal. The name is valid as
-     * a directory name.
+     * Returns a name for the hardware: processor, cores and memory. Two results are comparable only if this name is the same for both. The
+     * name is valid as a directory name.
      */
     public String fingerprint() {
         final String model = processor()

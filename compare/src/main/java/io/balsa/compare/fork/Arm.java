@@ -8,7 +8,7 @@ import java.util.List;
  * One side of a comparison.
  *
  * @param name name of the arm, such as {@code A}
- * @param label name for the user: a branch or a commit
+ * @param label the name that the user sees: a branch or a commit
  * @param commit full hash, or {@code unknown}
  * @param jar the jar with the benchmarks, or the class path of this process
  * @param jvmArguments JVM flags of the forks, unless a benchmark defines its own

@@ -10,7 +10,7 @@ import java.util.List;
  * The benchmarks of a build, and the JVM flags that its version of JMH uses.
  *
  * @param benchmarks the benchmarks that the build can run
- * @param flags flags that its JMH gives each fork, such as the flags for compiler blackholes
+ * @param flags flags that the build's JMH gives each fork, such as the flags for compiler blackholes
  * @param hints lines for the command file of the JIT compiler; JMH uses them to control the inlining of its own methods
  */
 record ArmListing(List<JmhBenchmark> benchmarks, List<String> flags, List<String> hints) {

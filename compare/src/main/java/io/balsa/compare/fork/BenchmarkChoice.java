@@ -89,7 +89,7 @@ public final class BenchmarkChoice {
                 + (all.size() > TOLD_NAMES ? " and " + (all.size() - TOLD_NAMES) + " more" : "");
     }
 
-    /** Returns class and method, with enough of the package to make the name unique. */
+    /** Returns the class and method name, with as much of the package name as is needed to be unique. */
     private String shortName(final JmhBenchmark benchmark) {
         int from = benchmark.name().lastIndexOf('.', benchmark.name().lastIndexOf('.') - 1);
         while (from > 0 && isAmbiguous(benchmark.name().substring(from))) {

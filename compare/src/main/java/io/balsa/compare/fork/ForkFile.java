@@ -58,8 +58,8 @@ public final class ForkFile {
     }
 
     /**
-     * Removes the last line if it is incomplete because the run was killed. Otherwise the next record would continue that line, and would
-     * be unreadable, too.
+     * Removes the last line if it is incomplete because the run was killed. If that line stayed, the next record would be appended to it,
+     * and would be unreadable, too.
      *
      * @throws IOException if the file cannot be read or written
      */
@@ -76,7 +76,7 @@ public final class ForkFile {
         }
     }
 
-    /** Returns the file of forks in a directory. If a compressed file exists, this method returns that file. */
+    /** Returns the path of a directory's file of forks: the compressed file if it exists, otherwise the plain file. */
     public static Path in(final Path directory) {
         final Path compressed = directory.resolve(NAME + Json.COMPRESSED);
         return Files.isRegularFile(compressed) ? compressed : directory.resolve(NAME);

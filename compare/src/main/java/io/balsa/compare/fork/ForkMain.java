@@ -64,7 +64,7 @@ public final class ForkMain {
         new Runner(options.build()).run();
     }
 
-    /** Prints the innermost methods of each thread that is in the code of the benchmark, or in its setup. */
+    /** Prints the innermost methods of each thread that is running the benchmark or the benchmark's setup. */
     private static void printPlaces() {
         for (final StackTraceElement[] stack : Thread.getAllStackTraces().values()) {
             final List<String> frames = Arrays.stream(stack)
@@ -77,7 +77,10 @@ public final class ForkMain {
         }
     }
 
-    /** Keeps both ends of a deep stack. The inner end shows what the thread waits for, and the outer end shows the benchmark's line. */
+    /**
+     * Keeps both ends of a deep stack. The inner end shows what the thread waits for, and the outer end shows the calling line of the
+     * benchmark.
+     */
     private static List<String> shortened(final List<String> frames) {
         final int half = TOLD_FRAMES / 2;
         return frames.size() <= TOLD_FRAMES

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param arm the arm that ran: {@code A}, {@code B}, ...
  * @param benchmark class and method
  * @param parameters parameters of the benchmark, as text
- * @param unit unit of the times, such as {@code ns/op}; less is better
+ * @param unit unit of the times, such as {@code ns/op}; a lower time is better
  * @param iterationMs planned length of each iteration in ms; 0 in old records
  * @param startedAt start time in UTC, ISO 8601
- * @param seconds duration of the fork, with the start of the JVM
+ * @param seconds duration of the fork, including the start of its JVM
  * @param warmup wall time per operation in each unmeasured iteration
  * @param iterations the measured iterations, in order; empty if the fork failed
  * @param percentiles latencies of all measured operations of the fork, by name: {@code p50}, {@code p99}, {@code p99.9}, {@code max}; empty
@@ -84,7 +84,7 @@ public record ForkRecord(
         }
     }
 
-    /** Returns a copy with another arm and position. */
+    /** Returns a copy with another {@code arm} and {@code order}. */
     public ForkRecord as(final String otherArm, final int otherOrder) {
         return new ForkRecord(
                 schemaVersion,

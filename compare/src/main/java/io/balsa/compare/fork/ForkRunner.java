@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs forks. The forks of one block and benchmark run at the same time.
+ * Runs forks. Forks that have the same block and the same benchmark run at the same time.
  *
  * <p>JMH runs inside the fork, so each fork starts only one JVM. The jar of the arm comes first on the class path, and the helper classes of
  * this program come last. The measured build does not have to contain the helper classes.
@@ -54,7 +54,7 @@ public final class ForkRunner {
         this(ownJar, scratch, MORE_PATIENCE);
     }
 
-    /** Creates a runner. Once a fork has started, it is considered stuck after ten times its planned duration plus {@code morePatience}. */
+    /** Creates a runner. A fork is considered stuck if it runs longer than ten times its planned duration, plus {@code morePatience}. */
     public ForkRunner(final Path ownJar, final Path scratch, final Duration morePatience) {
         this.scratch = scratch;
         this.morePatience = morePatience;
@@ -198,7 +198,7 @@ public final class ForkRunner {
 
     /**
      * Stops a fork that hangs, and returns the message of its failure. The message shows the stack of the benchmark. If the stack is
-     * unknown, it shows the fork's last output.
+     * unknown, the message shows the fork's last output.
      */
     private String hanging(final Process process, final @Nullable String what, final int patienceMs, final Path log)
             throws IOException, InterruptedException {
@@ -212,7 +212,7 @@ public final class ForkRunner {
         return what + ": ms=" + patienceMs + ", " + (places.isEmpty() ? tail(log) : "at=" + places);
     }
 
-    /** Lets a fork run its shutdown hooks, which may delete its files. The caller kills it afterwards. */
+    /** Lets a fork run its shutdown hooks, which may delete its files. The caller kills the fork afterwards. */
     private static void stop(final Process process) throws InterruptedException {
         process.destroy();
         process.waitFor(STOP_SECONDS, TimeUnit.SECONDS);

@@ -3,8 +3,8 @@ package io.balsa.compare.fork;
 import org.HdrHistogram.Histogram;
 
 /**
- * Creates the histograms for latencies in nanoseconds. All histograms have the same range, up to two minutes. Values from 1 µs on have three
- * significant digits. Smaller values are exact to 1 ns.
+ * Creates the histograms for latencies in nanoseconds. All histograms have the same range, up to two minutes. Values of 1 µs or more have
+ * three significant digits. Smaller values are exact to 1 ns.
  */
 public final class LatencyHistogram {
     /** The largest latency in ns; longer ones count as this value. */

@@ -26,8 +26,8 @@ final class NearNames {
     }
 
     /**
-     * Returns the share of letters that differ. The whole names, the classes and the methods are compared separately. The smallest of the three
-     * shares is returned.
+     * Returns the share of letters that differ. The share is computed for the whole names, for their class parts, and for their method
+     * parts. The smallest of the three is returned.
      */
     private static double distance(final String wanted, final String name) {
         final String one = wanted.toLowerCase(Locale.ROOT);

@@ -27,7 +27,7 @@ import org.openjdk.jmh.results.ScalarResult;
  * less than wall time. Pressure is the share of the time in which threads waited for a processor or a disk (Linux's pressure stall information).
  * It is omitted if the kernel does not report it. Steal is processor time that the host of a virtual machine did not provide.
  *
- * <p>The profiler also counts how often the benchmark's threads sleep. These sleeps are useful because they depend on the code alone, not
+ * <p>The profiler also counts how often the benchmark's threads sleep. This count is useful because it depends on the code alone, not
  * on the machine. If a benchmark normally never sleeps, the count reveals one sleep in a thousand operations. The mean time would not show
  * that.
  *
@@ -92,7 +92,7 @@ public final class PressureProfiler implements InternalProfiler {
         final List<ScalarResult> results = new ArrayList<>();
         final long operations = Math.max(1, result.getMetadata().getAllOps());
         results.add(scalar(CPU, given.stream().mapToDouble(Schedule::ranNs).sum() / operations));
-        // Assume that the benchmark's threads are the busiest: they ran or were ready to run for the longest time.
+        // Assume that the benchmark's threads are those that ran or were ready to run for the longest time.
         results.add(scalar(
                 QUEUED,
                 given.stream()

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Lets the iterations of several forks take turns. All forks exist at the same time, but only one of them runs an iteration.
  *
  * <p>Most disturbances, such as a busy virtual machine on the same host, last for seconds. If forks ran one after the other, a disturbance could
- * affect one fork but not the next. With turns of a tenth of a second, it affects all forks equally. In each round, every fork runs one
- * iteration, in a {@link FairOrder}.
+ * affect one fork but not the next. If each turn lasts a tenth of a second, the disturbance affects all forks equally. In each round, every
+ * fork runs one iteration, in a {@link FairOrder}.
  *
  * <p>Source: Bulej, Horký, Tuma, Farquet, Prokopec, "Duet Benchmarking: Improving Measurement Accuracy in the Cloud", ICPE 2020. In that paper,
  * both benchmarks run in parallel. Here they take turns, so they do not disturb each other.

@@ -23,7 +23,7 @@ public final class Ancestry {
 
     private Ancestry() {}
 
-    /** Reads the ancestors of the measured commits. Commits that the repository does not have stay unknown. */
+    /** Reads the ancestors of the measured commits. If the repository does not have a commit, that commit stays unknown. */
     public static Ancestry of(final Git git, final List<HistoryRecord> records) {
         final String[] command = Stream.concat(
                         Stream.of("rev-list", "--topo-order", "--reverse", "--parents", "--ignore-missing"),

@@ -18,7 +18,7 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
  * measurement. So changes in the speed of the machine do not appear in the row.
  *
  * @param points one point per commit, in order
- * @param steps for each commit, the change since its latest ancestor that is linked to it by comparisons
+ * @param steps for each commit, the change since an ancestor: the latest ancestor that comparisons link to this commit
  */
 record ChainedRow(List<Point> points, List<Step> steps) {
     /** Half the width of a 95% interval, in standard errors. */

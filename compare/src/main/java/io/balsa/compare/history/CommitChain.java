@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Calculates how much one figure differs between commits, from comparisons whose forks took turns.
+ * Calculates how much one figure differs between commits. It uses only comparisons whose forks took turns.
  *
  * <p>The speed of a machine differs from day to day, so two commits cannot be compared by values from different days. But a comparison measures
  * both commits at the same time, so the ratio of their values does not depend on the day. The logarithm of this ratio is called the effect.
@@ -30,7 +30,7 @@ final class CommitChain {
     /**
      * The difference between two commits, from a comparison or a chain of comparisons.
      *
-     * @param effect natural logarithm of the later value divided by the earlier one
+     * @param effect {@code ln(later value / earlier value)}
      * @param halfWidth half the width of its 95% interval
      */
     record Effect(double effect, double halfWidth) {

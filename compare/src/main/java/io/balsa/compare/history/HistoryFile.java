@@ -90,7 +90,7 @@ public final class HistoryFile {
     /**
      * Returns all lines in the order of the file; empty if there is no file.
      *
-     * @throws IOException if a line is damaged or has another version; the message contains file and line
+     * @throws IOException if a line is damaged or has another format version; the message contains file and line
      */
     public List<HistoryRecord> read() throws IOException {
         final List<HistoryRecord> records = new ArrayList<>();

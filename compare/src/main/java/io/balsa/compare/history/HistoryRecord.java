@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param subject first line of the commit's message, or {@code unknown}
  * @param dirty whether the sources had uncommitted changes
  * @param figures all measured figures
- * @param against the other commit in the same comparison; {@code null} if there was none, or if an earlier version wrote the line
+ * @param against the other commit in the same comparison; {@code null} if there was none, or if an earlier version of this program wrote
+ *     the line
  */
 public record HistoryRecord(
         int schemaVersion,
@@ -50,10 +51,10 @@ public record HistoryRecord(
     }
 
     /**
-     * A commit that was measured at the same time, and the difference to it.
+     * Another commit that was measured at the same time as the commit of this record, and how the two differ.
      *
      * @param commit full hash
-     * @param effects differences between this commit and the other one, by the names of the figures
+     * @param effects differences between the two commits, keyed by the name of the figure
      */
     public record Against(String commit, Map<String, Estimate> effects) {}
 

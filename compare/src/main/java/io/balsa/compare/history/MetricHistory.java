@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key identifies the row
  * @param points at least one point, sorted by commit and then by the time of the measurement
- * @param changes changes of the level, in the same order
+ * @param changes the places where the metric moves to a new value and stays there, in the order of the points
  */
 public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     /** The accepted probability of a false alarm. In a false alarm, the history blames a commit although the speed of the code did not change. */
@@ -55,7 +55,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     }
 
     /**
-     * A figure, with its measurement.
+     * A figure, with the measurement that it belongs to.
      *
      * @param isJoined whether this point is comparable with the previous point. It is false if no chain of comparisons joins their commits,
      *     because the speed of the machine may have changed between them
@@ -65,8 +65,8 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     /**
      * The start of a new level. A level is a value at which the metric stays for some time.
      *
-     * @param at index of its first point
-     * @param before the level before
+     * @param at index of the first point of the new level
+     * @param before the previous level
      * @param after the new level
      * @param isOfCommit whether both levels were measured together, which shows that the code caused the change. Otherwise the machine may
      *     also be the cause
@@ -133,7 +133,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
                 .toList();
     }
 
-    /** Returns the changes between commits that are significant after Holm's adjustment over the changes in all rows. */
+    /** Returns the significant changes between commits. Holm's adjustment is applied to the changes of all rows together. */
     private static Set<Step> certain(final Collection<ChainedRow> rows) {
         final List<Step> steps =
                 rows.stream().flatMap(row -> row.steps().stream()).toList();
@@ -191,7 +191,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
         return List.copyOf(changes);
     }
 
-    /** Returns the change of level that starts at a point, or {@code null}. */
+    /** Returns the change whose new level starts at a point; {@code null} if there is none. */
     public @Nullable Change changeAt(final int index) {
         return changes.stream()
                 .filter(change -> change.at() == index)

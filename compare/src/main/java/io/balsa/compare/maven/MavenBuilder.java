@@ -65,7 +65,7 @@ final class MavenBuilder {
     }
 
     /**
-     * Returns the build of a commit. Builds it only if there is no kept build with the same profiles, properties and modules.
+     * Returns the build of a commit. Compiles the commit only if it has no kept build with the same profiles, properties and modules.
      *
      * @param revision a branch, tag or commit
      */

@@ -16,7 +16,7 @@ public final class FileTree {
     /** Deletes a directory and its current content at the end of this process, unless the process is killed. */
     public static void deleteOnExit(final Path tree) throws IOException {
         try (Stream<Path> walk = Files.walk(tree)) {
-            // The JVM deletes in reverse order, so files are deleted before their directory.
+            // The JVM deletes in reverse order of these calls, so files are deleted before their directory.
             walk.forEach(path -> path.toFile().deleteOnExit());
         }
     }

@@ -13,8 +13,8 @@ import java.util.Optional;
  * <p>In a git hook, environment variables point to the git index of the new commit. This class removes these variables, because a checkout
  * of another commit would otherwise change that index.
  *
- * <p>The repository may belong to another user. Git normally refuses such a repository, because its hooks and settings could be dangerous. This
- * class turns that check off: it runs no hooks, and the caller already trusts the programs in the repository.
+ * <p>The repository may belong to another user. Git normally refuses such a repository, because its hooks and settings could be dangerous.
+ * This class turns that check off, because the class runs no hooks, and the caller already trusts the programs in the repository.
  *
  * <p>Threading: safe for several threads.
  */

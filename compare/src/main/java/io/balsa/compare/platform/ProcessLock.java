@@ -8,7 +8,7 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock file. One process holds it until it closes the lock or ends.
+ * A lock file. A process holds the lock until it calls {@code close} or ends.
  *
  * <p>A process id in a file would not be enough: if containers or machines share the folder, each has its own process ids.
  */

@@ -19,7 +19,7 @@ public final class FlameLinks {
     private FlameLinks() {}
 
     /**
-     * Returns the paths of the pages, sorted and relative to the directory, with slashes.
+     * Returns the sorted paths of the pages. Each path is relative to the directory, and has slashes as separators.
      *
      * @param directory directory of a run or a comparison
      * @throws IOException if the folder cannot be read

@@ -23,12 +23,12 @@ public final class Format {
         return ns < NS_PER_S ? digits(ns / NS_PER_MS, 2) + " ms" : digits(ns / NS_PER_S, 2) + " s";
     }
 
-    /** Formats a whole number with separators. */
+    /** Formats a whole number with thousands separators. */
     public static String count(final long value) {
         return String.format(Locale.ROOT, "%,d", value);
     }
 
-    /** Rounds to a whole number and formats it with separators. */
+    /** Rounds to a whole number and formats it with thousands separators. */
     public static String count(final double value) {
         return String.format(Locale.ROOT, "%,.0f", value);
     }

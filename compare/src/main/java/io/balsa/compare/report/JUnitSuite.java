@@ -119,7 +119,7 @@ public final class JUnitSuite {
         return String.format(Locale.ROOT, "%.3f", seconds);
     }
 
-    /** Replaces characters that are not allowed in XML, even if escaped. */
+    /** Replaces the characters that XML does not allow in any form, not even escaped. */
     private static String clean(final String text) {
         return text.replaceAll("[^\\t\\n\\r\\x20-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]", "?");
     }

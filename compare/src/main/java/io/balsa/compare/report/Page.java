@@ -49,7 +49,7 @@ public final class Page {
         }
     }
 
-    /** Replaces each {@code {{name}}} in the template. The inserted text is not searched again. */
+    /** Replaces each {@code {{name}}} in the template. Such names within the inserted text are not replaced. */
     static String fill(final String template, final Map<String, String> parts) {
         final StringBuilder page = new StringBuilder();
         int from = 0;

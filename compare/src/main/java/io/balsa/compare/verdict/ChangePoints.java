@@ -6,16 +6,17 @@ import java.util.List;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * Finds the points at which a series of values moves to a new level, which is a typical value that lasts for some time. It is used for the
- * warm-up of a fork, and for figures over commits.
+ * Finds the points at which a series of values moves to a new level. A level is a typical value that lasts for some time. This class is
+ * used for the warm-up of a fork, and for figures over commits.
  *
  * <p>The method is optimal partitioning (Jackson et al. 2005). It cuts the series into segments so that the total cost is lowest. Each cut adds
- * a penalty to the cost. PELT (Killick, Fearnhead, Eckley 2012) finds the same result, and is faster only for longer series.
+ * a penalty to the cost. PELT (Killick, Fearnhead, Eckley 2012) would find the same result, and is faster only for series that are longer
+ * than those here.
  *
  * <p>The cost of a segment is the sum of the distances to its median, divided by the noise. This corresponds to noise with a Laplace
  * distribution, so a single extreme value has little influence. Such a value does not form a separate segment either, because a segment
- * needs {@value #SHORTEST} values. The noise is estimated from the steps between neighbouring values, because changes of level hardly
- * affect these steps.
+ * needs {@value #SHORTEST} values. The noise is estimated from the steps between neighbouring values, because a move to a new level hardly
+ * affects these steps.
  */
 public final class ChangePoints {
     /** Minimum number of values in a segment. */

@@ -65,7 +65,7 @@ public record ForkPairs(String key, List<ForkRecord> armA, List<ForkRecord> armB
         return new ForkPairs(key, List.copyOf(armA), List.copyOf(armB), forks - measured, measured - 2 * armA.size());
     }
 
-    /** Returns whether a fork succeeded: it has no failure, and in each iteration at least one operation ended. */
+    /** Returns whether a fork succeeded: it has no failure, and it completed at least one operation in each iteration. */
     public static boolean measured(final ForkRecord fork) {
         return fork.failure() == null
                 && !fork.iterations().isEmpty()
@@ -82,8 +82,9 @@ public record ForkPairs(String key, List<ForkRecord> armA, List<ForkRecord> armB
     }
 
     /**
-     * Returns the logarithm of the ratio B / A for each pair. For a time, this is the median over the rounds. In a round, each fork runs one
-     * iteration. These two iterations run directly one after the other, so a disturbance usually affects both.
+     * Returns the logarithm of the ratio B / A for each pair. For a time, the result is the median over the rounds of the pair. In a round,
+     * each of the two forks runs one iteration. These two iterations run directly one after the other, so a disturbance usually affects
+     * both.
      */
     public double[] logRatios(final Quantity quantity) {
         return IntStream.range(0, armA.size())

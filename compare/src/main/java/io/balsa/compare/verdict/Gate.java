@@ -19,8 +19,8 @@ public final class Gate {
     private Gate() {}
 
     /**
-     * Judges two arms that took turns. The result has one verdict per benchmark. If a benchmark samples operations, the verdicts on its
-     * percentiles follow.
+     * Judges two arms that took turns. The result has one verdict per benchmark. If a benchmark times single operations, the verdicts on
+     * its percentiles follow its own verdict.
      */
     public static List<Verdict> paired(
             final List<ForkRecord> forks, final String armA, final String armB, final Question question) {
@@ -68,7 +68,7 @@ public final class Gate {
         return forks.stream().filter(ForkPairs::measured).toList();
     }
 
-    /** Returns the verdicts in the same order. Slowdowns and speed-ups that fail Holm's adjustment are withdrawn. */
+    /** Returns the verdicts in the same order. A slowdown or speed-up is withdrawn if it is not significant after Holm's adjustment. */
     public static List<Verdict> judge(final List<Verdict> family, final Question question) {
         final double[] p = family.stream()
                 .mapMultiToDouble((verdict, sink) -> {

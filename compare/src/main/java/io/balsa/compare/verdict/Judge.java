@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers the {@link Question} for one benchmark, and gives the reasons. */
 public final class Judge {
-    /** The verdict recommends more forks only up to this multiple of the current number of forks. */
+    /** A verdict recommends more forks only if the needed number is at most this multiple of the current number. */
     private static final int MOST_TIMES_MORE = 10;
 
     /**
@@ -154,8 +154,8 @@ public final class Judge {
     /**
      * Returns the estimated number of additional pairs that would decide the question; {@code null} if too many would be needed.
      *
-     * <p>If the effect is beyond the margin, the interval must shrink until it excludes 0. Otherwise it must shrink until it excludes the
-     * margin. Its width is proportional to {@code 1 / sqrt(pairs)}.
+     * <p>If the effect is beyond the margin, the interval must shrink until it excludes 0. If the effect is within the margin, the interval
+     * must shrink until it excludes the margin. The width of the interval is proportional to {@code 1 / sqrt(pairs)}.
      */
     private static @Nullable Integer morePairs(final Estimate estimate, final Question question) {
         final double effect = estimate.effect();

@@ -27,8 +27,8 @@ public enum Metric implements Quantity {
     private static final double LEAST_SHARE = 0.9;
 
     /**
-     * Maximum ratio of processor time to wall time. Above this ratio, other threads do part of the work. Then only the wall time shows how long
-     * the code waits for them.
+     * Maximum ratio of processor time to wall time at which processor time is used. Above this ratio, other threads do part of the work.
+     * Then only the wall time shows how long the code waits for them.
      */
     private static final double LARGEST_SHARE = 1.25;
 
@@ -45,9 +45,9 @@ public enum Metric implements Quantity {
     /**
      * Selects the metric for two arms, before they are compared.
      *
-     * <p>If both arms compute all the time, processor time is better, because other processes disturb it least. Otherwise wall time is
-     * used, which includes waiting. Each arm is checked separately. Otherwise processor time could be chosen although the new code waits,
-     * which would hide its slowdown.
+     * <p>If both arms compute all the time, processor time is better, because other processes disturb it least. In all other cases, the
+     * metric is wall time, which includes waiting. Each arm is checked separately. If the arms were checked together, processor time could
+     * be chosen although the new code waits, which would hide its slowdown.
      *
      * <p>A thread that is ready to run but has no processor counts as computing. So a benchmark that never sleeps is recognised on a busy
      * machine, too. Old records do not say how long threads waited for a processor. The check therefore uses the least disturbed forks: it

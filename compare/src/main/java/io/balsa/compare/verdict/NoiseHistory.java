@@ -8,7 +8,8 @@ import java.util.Map;
 
 /**
  * The known differences between measurements of identical code, by benchmark and quantity. One source is several sessions of the same
- * commit. The other source is recordings: long runs of identical code. They are cut into parts that are each as long as a session.
+ * commit. The other source is recordings: long runs of identical code. The recordings are cut into parts that are each as long as a
+ * session.
  */
 public final class NoiseHistory {
     /** An empty history. */

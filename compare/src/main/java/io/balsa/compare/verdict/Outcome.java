@@ -13,7 +13,7 @@ public enum Outcome {
     /** The forks are not usable for a verdict. Running more forks in the same way would not help. */
     UNSTABLE;
 
-    /** Returns whether B is slower or faster. */
+    /** Returns whether this outcome is a change in either direction: REGRESSED or IMPROVED. */
     public boolean isChange() {
         return this == REGRESSED || this == IMPROVED;
     }

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * then rarely change a verdict.
  *
  * <p>The decision uses only the width of an interval, not its position. Stopping as soon as the result looks good would increase the error
- * rate. Stopping at a precise result does not have this problem; {@code ErrorRatesTest} checks this.
+ * rate. Stopping as soon as the result is precise does not have this problem; {@code ErrorRatesTest} checks this.
  */
 public final class Precision {
     /** Minimum number of pairs of forks. With fewer pairs, even the width of the interval is uncertain. */

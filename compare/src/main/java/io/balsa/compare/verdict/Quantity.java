@@ -7,7 +7,7 @@ import org.apache.commons.statistics.descriptive.Median;
 
 /** A quantity by which benchmarks are compared: a time of their forks, or a percentile of their latencies. Less is better. */
 public interface Quantity {
-    /** Returns the last part of this quantity's name in the history. */
+    /** Returns the last part of the name under which the history stores this quantity. */
     String figure();
 
     /** Returns the natural logarithm of a fork's value; not finite if the fork has none. */

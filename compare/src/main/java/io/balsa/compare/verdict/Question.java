@@ -5,8 +5,8 @@ package io.balsa.compare.verdict;
  *
  * <p>A comparison can be continued with more forks, and is then judged again. Each judgement is called a <em>look</em>. Each look can give a
  * wrong answer. So each look has half the error rate of the previous look: the first uses 95% intervals, the second 97.5%, the third 98.75%.
- * Only an error on one side of the interval gives a wrong answer. For a 95% interval, this happens in 2.5% of comparisons. So the total error
- * rate is 2.5% + 1.25% + ..., which stays below 5%.
+ * The true effect can lie outside the interval on either side, but only one of these sides makes the answer wrong. For a 95% interval, the
+ * true effect lies on that side in 2.5% of comparisons. So the total error rate is 2.5% + 1.25% + ..., which stays below 5%.
  *
  * @param margin the slowdown that the user accepts, as the natural logarithm of a ratio, above 0
  * @param look number of the look at the same comparison, from 1

@@ -14,9 +14,10 @@ import java.util.function.ToDoubleFunction;
  * Measures how reliable the verdicts are on a machine. Recorded forks of identical code are judged repeatedly, as if they were new
  * comparisons.
  *
- * <p>A replayed comparison draws random blocks from the recording, with replacement. It takes as many blocks as fit into ten minutes. In
- * each block, one of the two identical arms is chosen at random as A. A slowdown is simulated in one of two ways. The first way increases
- * the times of B in one benchmark. The second way uses the forks of the third arm as B; that arm ran with a real, artificial slowdown.
+ * <p>A replayed comparison picks random blocks from the recording, and may pick a block more than once. It takes as many blocks as fit into
+ * ten minutes. In each block, one of the two identical arms is chosen at random as A. A slowdown is simulated in one of two ways. The first
+ * way increases the times of B in one benchmark. The second way uses the forks of the third arm as B; that arm was really slowed down
+ * during the recording.
  */
 public final class Replay {
     /** One of the two identical arms of a recording. */
@@ -67,7 +68,7 @@ public final class Replay {
     }
 
     /**
-     * The results of comparisons, as shares of all comparisons.
+     * How often comparisons gave each of three answers. Each value is a share of all comparisons.
      *
      * @param slower a benchmark was reported as slower
      * @param notSlower every benchmark was reported as faster or not slower

@@ -22,7 +22,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
  * few repetitions.
  *
  * @param sigma standard deviation of the logarithms of the sessions' levels
- * @param repetitions number of sessions, without the first one of each commit
+ * @param repetitions number of sessions, not counting the first session of each commit
  * @param recorded whether recordings were available, so that no guess was needed
  */
 public record SessionSpread(double sigma, int repetitions, boolean recorded) {

@@ -8,8 +8,8 @@ import org.apache.commons.statistics.descriptive.Median;
 /**
  * Detects that the speed of the machine changed for some seconds. Such a change can look like a difference between forks.
  *
- * <p>The forks of a pair take turns, so a change of the machine affects both, and their ratio stays the same. In contrast, a decision of
- * the JIT compiler affects only one fork.
+ * <p>The forks of a pair take turns, so a change in the machine's speed affects both, and the ratio of their times stays the same. In
+ * contrast, a decision of the JIT compiler affects only one fork.
  */
 final class SharedSpeed {
     private SharedSpeed() {}

@@ -10,8 +10,8 @@ import org.apache.commons.statistics.descriptive.Median;
 
 /**
  * Detects new code that sleeps where the old code did not. The mean time does not show one sleep in a thousand operations. High percentiles
- * do not show it either, because other processes cause longer delays than such a sleep. But a thread that only computes never sleeps by
- * itself, so counting the sleeps reveals the change.
+ * do not show it either, because other processes cause longer delays than such a sleep. But a thread that only computes never sleeps, so
+ * counting the sleeps reveals the change.
  */
 final class Sleeps {
     /** Minimum number of sleeps per second. Fewer sleeps are ignored, because the benchmark's code may not be their cause. */

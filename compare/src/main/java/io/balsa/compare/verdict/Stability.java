@@ -25,8 +25,8 @@ final class Stability {
      * Returns the reasons why these forks allow no verdict; empty if there are none.
      *
      * <p>Code becomes faster while it warms up. This is not a problem if both arms warm up equally. But if the effect differs between the
-     * two halves of the measurement, the forks were still warming up. This counts as a defect only if the difference is significant and
-     * larger than the margin.
+     * two halves of the measurement, the forks were still warming up. This counts as a defect only if the difference between the halves is
+     * significant and larger than the margin.
      */
     static List<String> defects(final ForkPairs pairs, final double margin) {
         final double[] trends = IntStream.range(0, pairs.armA().size())
@@ -73,7 +73,7 @@ final class Stability {
             final TwoGroups found = TwoGroups.of(metric.logsOf(arm));
             if (found.gap() > margin) {
                 groups.add("the forks of arm " + arm.get(0).arm() + " form two groups, "
-                        + Percent.share(found.slower()) + " of them " + Percent.signed(found.gap())
+                        + Percent.share(found.slower()) + " of them slower by " + Percent.signed(found.gap())
                         + "; the compiler may have chosen between two versions of the code");
             }
         }

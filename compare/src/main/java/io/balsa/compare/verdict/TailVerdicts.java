@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Judges the percentiles of benchmarks that sample operations. The mean does not show a change that affects only the slowest operations.
+ * Judges the percentiles of benchmarks that time single operations. The mean does not show a change that affects only the slowest
+ * operations.
  */
 final class TailVerdicts {
     private TailVerdicts() {}

@@ -18,7 +18,7 @@ record TwoGroups(double gap, double slower) {
     private static final int LEAST_SIZE = 4;
     private static final TwoGroups NONE = new TwoGroups(0, 0);
 
-    /** Looks for two groups. The gap is 0 if there is only one. */
+    /** Looks for two groups. The gap is 0 if the values form only one group. */
     static TwoGroups of(final double[] values) {
         final double[] sorted = values.clone();
         Arrays.sort(sorted);

@@ -39,7 +39,7 @@ public record Verdict(
                 : new Verdict(key, Outcome.UNSTABLE, metric, estimate, twin, band, null, joined(defects, reasons));
     }
 
-    /** Returns a copy with the number of additional forks that are needed, and with further remarks. */
+    /** Returns a copy that has {@code more} as its {@code morePairs}. The remarks are appended to its reasons. */
     Verdict with(final @Nullable Integer more, final List<String> remarks) {
         return new Verdict(key, outcome, metric, estimate, twin, band, more, joined(reasons, remarks));
     }

@@ -7,8 +7,9 @@ import java.util.stream.Stream;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * Describes how a fork reached its final speed. The description is based on the points at which the times of its iterations change their level.
- * The classification follows Barrett et al. 2017, "Virtual machine warmup blows hot and cold".
+ * Describes how a fork reached its final speed. The description is based on the points at which its iterations become faster or slower, and
+ * then keep the new speed. A level is such a lasting speed. The classification follows Barrett et al. 2017, "Virtual machine warmup blows
+ * hot and cold".
  *
  * @param kind type of the warm-up
  * @param settledAt index of the first iteration with the final level; counted from the first unmeasured iteration

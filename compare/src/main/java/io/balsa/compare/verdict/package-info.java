@@ -15,7 +15,7 @@
  * </pre>
  *
  * <p><b>The error rates.</b> If the code is identical, the probability that any benchmark is reported as slower is at most 2.5%. If the
- * code is slower by more than the margin, the probability that it passes is at most 2.5%. With many benchmarks,
+ * code is slower by more than the margin, the probability that the code passes is at most 2.5%. With many benchmarks,
  * {@link io.balsa.compare.verdict.Gate} uses Holm's adjustment so that the limit of 2.5% for identical code still holds. If a comparison is
  * continued, it is judged again. Each judgement is called a look, and has half the error rate of the previous look. The total error rate of
  * all looks is at most 5%.
@@ -26,15 +26,16 @@
  *
  * <p>Two forks, one of each arm, run at the same time, and their iterations take turns in random order. They form a pair
  * ({@link io.balsa.compare.verdict.ForkPairs}). Each pair gives one number, the logarithm of the ratio of their times. On a shared machine,
- * other processes, heat and drift change the times far more than a typical regression. But they change both forks of a pair. The remaining
- * noise is equally likely to slow down either arm, because the order is random. So with identical code, the logarithm is positive or
- * negative with equal probability. {@link io.balsa.compare.verdict.SignedRank} needs no other assumption. Because it uses ranks, a single
- * extreme fork has little influence. No fork is removed; outliers are only labelled ({@link io.balsa.compare.verdict.Outliers}).
+ * other processes, heat and drift change the times far more than a typical regression. But these disturbances affect both forks of a pair.
+ * The remaining noise is equally likely to slow down either arm, because the order is random. So with identical code, the logarithm is
+ * positive or negative with equal probability. {@link io.balsa.compare.verdict.SignedRank} needs no other assumption. Because it uses
+ * ranks, a single extreme fork has little influence. No fork is removed; outliers are only labelled
+ * ({@link io.balsa.compare.verdict.Outliers}).
  *
  * <p><b>The compared values.</b> A {@link io.balsa.compare.verdict.Quantity} is compared. This is processor time if both arms compute all
- * the time, and otherwise wall time ({@link io.balsa.compare.verdict.Metric}). For benchmarks that sample operations, the
+ * the time, and otherwise wall time ({@link io.balsa.compare.verdict.Metric}). For benchmarks that time single operations, the
  * {@link io.balsa.compare.verdict.Percentile percentiles} are compared, too. All quantities use the same test; percentiles have wider
- * margins. Sleeps are counted instead of timed ({@link io.balsa.compare.verdict.Sleeps}).
+ * margins. For sleeps of threads, their number is compared, not their duration ({@link io.balsa.compare.verdict.Sleeps}).
  *
  * <p><b>The number of forks.</b> Some benchmarks vary much more than others. A benchmark stops when its interval is at most half as wide as
  * its margin, and the other benchmarks get its time ({@link io.balsa.compare.verdict.Precision}).

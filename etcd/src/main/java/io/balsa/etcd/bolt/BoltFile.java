@@ -41,7 +41,7 @@ public final class BoltFile {
         return new BoltBucket(this, root -> buckets.put(name, root));
     }
 
-    /** Writes the names of the buckets and the meta pages. */
+    /** Writes the names of the buckets, and then the meta pages. */
     public void finish() throws IOException {
         final long[] root = new long[1];
         final BoltBucket names = new BoltBucket(this, page -> root[0] = page);

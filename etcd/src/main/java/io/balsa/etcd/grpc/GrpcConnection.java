@@ -46,8 +46,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private static final int MAX_HEADER_BYTES = 8 << 10;
 
     /**
-     * Headers above this length close the connection. Shorter headers are decoded even if their call is rejected, because later headers may
-     * refer to them through the HPACK table.
+     * Headers above this length close the connection. Headers up to this length are decoded even if their call is rejected, because later
+     * headers may refer to them through the HPACK table.
      */
     private static final int MAX_DECODED_HEADER_BYTES = 128 << 10;
 
@@ -55,8 +55,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private static final int FIELD_OVERHEAD_BYTES = 32;
 
     /**
-     * A client with more unread bytes than this is disconnected. Only control frames, such as answers to pings, can reach this limit,
-     * because the answers of calls are held back until the client reads.
+     * A client is disconnected if more than this many bytes wait for it to read them. Only control frames, such as answers to pings, can
+     * reach this limit, because the answers of calls are held back until the client reads.
      */
     private static final int MAX_UNREAD_BYTES = 4 << 20;
 
@@ -120,7 +120,10 @@ final class GrpcConnection extends ByteToMessageDecoder {
         }
     }
 
-    /** Closes a connection whose task has failed. Otherwise, a call could stall, or continue after a lost answer. */
+    /**
+     * Closes a connection whose task has failed. If the connection stayed open, a call could stall, or continue although one of its answers
+     * was lost.
+     */
     static void abort(final Channel channel, final Throwable cause) {
         final var unused = channel.close();
         LOGGER.log(System.Logger.Level.WARNING, "a connection fails", cause);

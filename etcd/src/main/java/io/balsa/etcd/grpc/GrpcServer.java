@@ -10,7 +10,7 @@ import java.util.function.Function;
 /**
  * Serves gRPC on connections.
  *
- * <p>The memory for messages is limited. If it is used up, long requests are rejected. While it is used up, an answer is sent only if its
+ * <p>The memory for messages is limited. While that memory is used up, long requests are rejected, and an answer is sent only if its
  * client can receive it at once. When half of the memory is used, {@link #sweep} ends the stalled calls that hold memory. A call is stalled
  * if its client makes no progress.
  *
@@ -73,8 +73,8 @@ public final class GrpcServer {
     }
 
     /**
-     * Closes all connections. The server first reports to each client which calls have arrived. The client can then repeat its other calls
-     * on another node.
+     * Closes all connections. The server first tells each client which of its calls have arrived. The client can then repeat its other
+     * calls on another node.
      */
     public void stop() {
         channels.forEach(channel -> channel.pipeline().fireUserEventTriggered(STOP));

@@ -52,7 +52,7 @@ public final class GrpcStream {
         /** The client will send no more requests. */
         void onLastRequest();
 
-        /** Called after {@link #isReady} has returned false, when it may be true again. */
+        /** Called when {@link #isReady} may return true again, after it has returned false. */
         void onReady();
 
         /** The call has ended without {@link #end}, for example because the client has cancelled it. */
@@ -117,7 +117,7 @@ public final class GrpcStream {
     }
 
     /**
-     * Ends the call after all its answers are sent. Ignored after the end of the call.
+     * Ends the call after all its answers are sent. Does nothing if the call has already ended.
      *
      * @param unaryAnswer the only answer of a call that does not use {@link #send}, or null
      */
@@ -169,8 +169,8 @@ public final class GrpcStream {
     }
 
     /**
-     * Returns whether there is memory for an answer. An answer that the client accepts at once may use the reserve above the normal limit.
-     * So stalled clients do not delay other clients.
+     * Returns whether there is memory for an answer. If the client can receive the answer at once, the answer may use the reserve above the
+     * normal limit. So stalled clients do not delay other clients.
      */
     private boolean hasRoom(final long bytes) {
         final long unsent = unsentBytes.get();
@@ -282,8 +282,8 @@ public final class GrpcStream {
         if (stillSweeps > MOST_STILL_SWEEPS) {
             reset(Http2Error.INTERNAL_ERROR);
         } else {
-            // If there is still no memory for an answer, this call marks the memory as full, so the server runs another
-            // sweep.
+            // If there is still no memory for an answer, tellIfReady marks the memory as full, so the server runs
+            // another sweep.
             tellIfReady();
         }
     }

@@ -25,8 +25,9 @@ final class MessageAssembler {
     private int messageBytes;
 
     /**
-     * Number of bytes that the latest request uses of the memory limit. Only requests longer than one frame count. The bytes count until
-     * the next request or the end of the call, because the node keeps the request until it answers. For calls that wait, see {@link #age}.
+     * Number of bytes of the latest request that count against the memory limit. Only requests longer than one frame count. The bytes count
+     * until the next request or the end of the call, because the node keeps the request until it answers. For calls that wait, see
+     * {@link #age}.
      */
     private int countedBytes;
 
@@ -40,7 +41,7 @@ final class MessageAssembler {
     /**
      * Takes bytes up to the end of a request.
      *
-     * @return the request, or null if it needs more bytes
+     * @return the request, or null if it is not complete yet
      * @throws io.grpc.StatusRuntimeException if the request is too long or cannot be decompressed, or there is no memory for it
      */
     byte @Nullable [] read(final ByteBuf data) {

@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the memory of one kind of message, such as requests or answers, over all connections.
+ * Counts the memory that one kind of message, such as requests or answers, uses on all connections together.
  *
  * <p>Threading: any thread.
  */

@@ -37,8 +37,8 @@ final class SendScheduler implements Runnable {
     }
 
     /**
-     * Returns whether the flow-control windows and the socket let a stream send now. If so, it waits only for the connection's thread, not
-     * for its client.
+     * Returns whether the flow-control windows and the socket let a stream send now. If so, the stream waits only for the connection's
+     * thread, not for its client.
      */
     boolean canSend(final GrpcStream stream) {
         return stream.sendableBytes() > 0 && windowBytes > 0 && channel.isWritable();
@@ -60,7 +60,10 @@ final class SendScheduler implements Runnable {
         schedule();
     }
 
-    /** Schedules the sending after the tasks that are already queued on the thread. The frames of these tasks then share one write. */
+    /**
+     * Schedules the sending, so that it runs after the tasks that are already queued on the thread. The frames of these tasks then share
+     * one write.
+     */
     void schedule() {
         if (!isScheduled) {
             isScheduled = true;

@@ -23,7 +23,7 @@ final class MessageField {
     /** Type of the value, or of one element. */
     final Class<?> type;
 
-    /** All constants, for an enum. */
+    /** All constants of the field's type, if it is an enum. */
     final Object[] constants;
 
     private final MethodHandle getter;

@@ -30,7 +30,7 @@ public final class MessageType<T extends Record> {
     private final Class<T> recordClass;
     private final MethodHandle constructor;
     private final @Nullable Object[] defaults;
-    /** Position of the field for each number. An array is enough, because the numbers are small. */
+    /** Maps the number of a field to its position. An array is enough, because the numbers are small. */
     private final int[] positions;
 
     private final Map<String, Integer> positionsByName = new HashMap<>();

@@ -38,7 +38,7 @@ public final class NodeMeters implements MeterBinder {
     private final Tags tags;
     private final List<Metric> metrics;
 
-    /** Creates the meters of a node. They are in a registry only after {@link #bindTo}. */
+    /** Creates the meters of a node. Call {@link #bindTo} to add them to a registry. */
     public NodeMeters(final RaftNode node) {
         tags = Tags.of("node_id", Integer.toString(node.config().nodeId()));
         metrics = node.metrics();

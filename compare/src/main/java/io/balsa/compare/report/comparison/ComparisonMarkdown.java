@@ -131,7 +131,7 @@ public final class ComparisonMarkdown {
         return Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".";
     }
 
-    /** Formats text as code, also within a table. */
+    /** Formats text as code. The result is also valid within a table. */
     private static String code(final String text) {
         final String line = text.replaceAll("\\s+", " ").replace('`', '\'').replace("|", "\\|");
         return line.isBlank() ? "none" : "`" + line + "`";

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Draws how the probability that a comparison finds a slowdown depends on the size of the slowdown. The values come from {@link Replay replayed}
- * recordings.
+ * Draws the probability that a comparison finds a slowdown, as a function of the size of the slowdown. The values come from
+ * {@link Replay replayed} recordings.
  *
  * <p>The SVG needs no style sheet. Its colours are readable on light and dark pages.
  */

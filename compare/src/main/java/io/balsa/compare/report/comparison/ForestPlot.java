@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Draws all effects with their intervals on a common axis, each with its margin. The plot is an HTML table with a drawing in the third column.
- * In a table, long names wrap and numbers are aligned, and the page can be printed.
+ * Draws all effects on a common axis, each with its confidence interval and its margin. The plot is an HTML table with a drawing in the
+ * third column. In a table, long names wrap and numbers are aligned, and the page can be printed.
  */
 final class ForestPlot {
     private static final int ROW = 26;

@@ -22,7 +22,7 @@ import java.util.Set;
  * @param record the result
  * @param benchmarks benchmarks, in the order of their verdicts
  * @param forks number of forks of both arms
- * @param flames paths of the flame graphs, relative to the directory, with slashes
+ * @param flames paths of the flame graphs, relative to the directory; the separator is a slash
  */
 public record SavedComparison(
         Path directory, ComparisonRecord record, List<Benchmark> benchmarks, int forks, List<String> flames) {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Summarises a comparison in a few lines.
  *
  * @param standing the overall result
- * @param answer the answer to whether B is slower, as the start of a sentence
+ * @param answer the answer to the question "Is arm B slower than arm A?", worded as the start of a sentence
  * @param counts number of verdicts by outcome, in words
  * @param worst a description of the benchmark with the worst verdict
  * @param next what the user should do, one step per line; never empty

@@ -93,7 +93,7 @@ public final class Words {
         return "<span class=\"outcome " + outcome + "\">" + sign(outcome) + " " + outcome + "</span>";
     }
 
-    /** Returns a coloured label for a change of allocation; empty if there is none. */
+    /** Returns a coloured label for a change in the allocated bytes; empty if there is none. */
     static String label(final @Nullable AllocationChange change) {
         if (change == null || change.outcome() == Outcome.EQUIVALENT) {
             return "";

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes histories as an HTML page, with a section per machine and a chart per metric. A band shows the spread, and a vertical line shows
- * each change of level.
+ * where the metric moves to a new level, that is, to a value at which it stays.
  *
  * <p>The page links to the reports of all runs and comparisons that still exist.
  */

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** Formats histories as tables and text. */
 public final class HistoryTables {
-    /** Text if there are no changes. */
+    /** The text to show if there are no changes. */
     static final String NO_CHANGE = "None: no commit clearly changed a figure.";
 
     private static final String NONE = "-";
@@ -47,7 +47,7 @@ public final class HistoryTables {
         return table;
     }
 
-    /** Returns a table with one row per change of level, for all histories. */
+    /** Returns a table for all histories, with one row for each move of a metric to a new level. */
     public static Table changes(final List<MetricHistory> histories) {
         final Table table =
                 new Table("Changes of level", "<metric", "<since", "<day", "before", "after", "<change", "<subject");
@@ -67,14 +67,14 @@ public final class HistoryTables {
         return table;
     }
 
-    /** Returns the changes of level as text, or a note that there are none. */
+    /** Returns the moves of metrics to new levels as text, or a note that there are none. */
     public static String changesInWords(final List<MetricHistory> histories) {
         final Table changes = changes(histories);
         return changes.rows().isEmpty() ? changes.title() + "\n  " + NO_CHANGE + "\n" : TextTables.render(changes);
     }
 
     /**
-     * Returns a message that there is no history. If the requested machine is unknown, the message names the known machines.
+     * Returns the message to show if there is no history. If the requested machine is unknown, the message names the known machines.
      *
      * @param machine the requested machine, or part of its name
      * @param metric the requested metric; empty for all
