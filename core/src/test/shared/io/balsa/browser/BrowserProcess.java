@@ -25,6 +25,10 @@ import java.util.stream.Stream;
  */
 final class BrowserProcess {
     private static final String PIPED = "exec \"$@\" 3<&0 4>&1 </dev/null >/dev/null";
+    /** Chromium would load these parts of its own user interface for each page. They take more time than most pages. */
+    private static final String UNUSED_FEATURES = "WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,"
+            + "InitialWebUI,PreloadTopChromeWebUI,SpareRendererForSitePerProcess";
+
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final String name;
@@ -49,6 +53,9 @@ final class BrowserProcess {
                         "--headless",
                         "--no-sandbox",
                         "--disable-gpu",
+                        "--disable-features=" + UNUSED_FEATURES,
+                        "--disable-background-networking",
+                        "--no-startup-window",
                         "--hide-scrollbars",
                         "--remote-debugging-pipe",
                         "--user-data-dir=" + folder.resolve("profile"))
