@@ -51,7 +51,9 @@ final class SteppedCluster implements AutoCloseable {
     static final long NS_PER_CYCLE = 500_000;
 
     private static final int MAX_CYCLES = 1_000_000;
-    private static final int MAX_MESSAGE_BYTES = 1 << 20;
+    /** More than a node sends. Each of the six rings then has 4 MiB, like the queue for a real peer. */
+    private static final int MAX_MESSAGE_BYTES = 500_000;
+
     private static final int COMMANDS = 12;
     private static final int BYTES_BETWEEN_REPLIES = 3_500;
     /** Correlation id of the requests of operators. */
