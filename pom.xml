@@ -96,7 +96,8 @@
     <!--
       Most tests end before the optimizing compiler of the JVM pays off. The profile `thorough` has other flags.
     -->
-    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.flags>
+    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.jvm.pages}</test.jvm.flags>
+    <test.jvm.pages/>
 
     <!--
       Left out of -Xlint:all: `processing` complains about annotations that are no business of a processor, `serial`
@@ -741,6 +742,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- With huge pages, a new JVM has far fewer page faults. Only Linux has this flag. -->
+    <profile>
+      <id>linux</id>
+      <activation>
+        <os>
+          <name>linux</name>
+        </os>
+      </activation>
+      <properties>
+        <test.jvm.pages>-XX:+UseTransparentHugePages</test.jvm.pages>
+      </properties>
     </profile>
     <profile>
       <id>lint-jdk-21</id>

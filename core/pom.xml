@@ -388,4 +388,20 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Most other modules wait for this one, and two JVMs with short tests leave processors idle. -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>balsa.thorough</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <properties>
+        <test.jvms>3</test.jvms>
+      </properties>
+    </profile>
+  </profiles>
 </project>
