@@ -99,6 +99,9 @@
     <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.jvm.pages}</test.jvm.flags>
     <test.jvm.pages/>
 
+    <!-- The format is checked in the files that differ from this commit. NONE means all files. -->
+    <format.since>NONE</format.since>
+
     <!--
       Left out of -Xlint:all: `processing` complains about annotations that are no business of a processor, `serial`
       about exceptions without a serialVersionUID, and nothing here is ever serialized.
@@ -495,9 +498,25 @@
   </build>
 
   <profiles>
-    <!-- Error Prone, NullAway and Checkstyle. They take minutes for all modules, so only `.ci/run` turns them on. -->
+    <!-- In a clone, only uncommitted files need a check of their format. This profile stands before `analysis`, which overrides it. -->
+    <profile>
+      <id>clone</id>
+      <activation>
+        <file>
+          <!-- This file exists only if the repository has a commit. -->
+          <exists>${maven.multiModuleProjectDirectory}/.git/logs/HEAD</exists>
+        </file>
+      </activation>
+      <properties>
+        <format.since>HEAD</format.since>
+      </properties>
+    </profile>
+    <!-- Error Prone, NullAway, Checkstyle and the format of all files. They take minutes for all modules, so only `.ci/run` turns them on. -->
     <profile>
       <id>analysis</id>
+      <properties>
+        <format.since>NONE</format.since>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -591,6 +610,9 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
+                <configuration>
+                  <ratchetFrom>${format.since}</ratchetFrom>
+                </configuration>
               </execution>
             </executions>
           </plugin>
