@@ -160,7 +160,10 @@ final class KvAccess {
         response.length(at + KvPassword.SALT_LENGTH + Integer.BYTES);
     }
 
-    /** Replaces the rights if the request's argument equals their current version. Users whose password has changed must log in again. */
+    /**
+     * Replaces the rights if the request's argument equals the current version of the rights. Users whose password has changed must
+     * log in again.
+     */
     void change(final ResponseWriter response) {
         if (request.argument() != version()) {
             KvResultWriter.answer(response, KvStatus.MISMATCH, version());

@@ -72,7 +72,10 @@ final class KvChangeReader {
         return KvChanges.decode(queries.apply(KvChanges.query(range, fromRevision, skipped, flags)));
     }
 
-    /** Reads the changes up to a revision without their previous records. Later reads include the previous records again. */
+    /**
+     * Reads the changes up to {@code lastRevision}, and omits their previous records. Later reads include the previous records
+     * again.
+     */
     private KvChanges readWithoutPrevious(final KvRange range, final long fromRevision, final long lastRevision) {
         final KvChanges found = read(range, fromRevision, false, true);
         return new KvChanges(

@@ -8,7 +8,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A part of the changes since some revision.
+ * One part of the list of changes that starts at a requested revision.
  *
  * <p>A part ends at the end of a revision, unless a single revision needs several responses. The next part starts at {@link #nextRevision},
  * and omits the first {@link #skipped} changes of that revision.
@@ -42,8 +42,8 @@ public record KvChanges(long revision, long nextRevision, long skipped, List<KvC
      * Encodes the query for the changes since a revision.
      *
      * @param fromRevision first revision to return; the answer is empty if this revision does not exist yet
-     * @param skipped number of changes of this revision to omit
-     * @param withPrevious whether to return the record before each change
+     * @param skipped number of changes to omit at the start of {@code fromRevision}
+     * @param withPrevious whether each change also contains the previous record of its key
      */
     public static byte[] toQuery(
             final KvRange range, final long fromRevision, final long skipped, final boolean withPrevious) {

@@ -279,8 +279,8 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Completes the result of a transaction: reads the records and values that did not fit into the response. Each added record is read as
-     * it was when its operation was executed.
+     * Completes the result of a transaction: reads the records and values that did not fit into the response. Each added record
+     * shows the state of its key at the time of the operation.
      *
      * @throws KvException with {@link KvStatus#COMPACTED} if the history does not contain these records; the transaction remains in effect
      */
@@ -310,7 +310,8 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Watches a range of keys. If the store keeps no history yet, it starts to keep {@link HistoryLimits#RECENT}.
+     * Watches a range of keys. If the store keeps no history yet, this call turns the history on, with the limits
+     * {@link HistoryLimits#RECENT}.
      *
      * @param fromRevision first revision whose changes the watcher wants. After a read, use {@link KvRecords#revision} plus 1
      */
@@ -350,8 +351,8 @@ public final class KvClient implements AutoCloseable {
     /**
      * Creates a lease. When the lease ends, the keys that are attached to it are deleted.
      *
-     * @param ttl time after which the lease ends if it is not renewed, at least a millisecond. {@link KvRenewal} renews a lease in the
-     *     background
+     * @param ttl time after which the lease ends if it is not renewed; must be at least one millisecond. {@link KvRenewal} renews a
+     *     lease in the background
      */
     public KvLease grantLease(final Duration ttl) {
         return KvLeaseLayout.granted(commands.apply(KvLeaseLayout.grant(0, ttl.toMillis())));

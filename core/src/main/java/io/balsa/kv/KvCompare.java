@@ -3,7 +3,8 @@ package io.balsa.kv;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A condition of a transaction: compares a property of a key with an expected value. For a range, all its keys must fulfil the condition.
+ * A condition of a transaction: compares a property of a key with an expected value. For a range, every key in the range must
+ * fulfil the condition.
  *
  * <p>If there is no such key, its numeric properties are 0, and a comparison of its value is always false.
  */
@@ -79,7 +80,10 @@ public final class KvCompare {
         return unchanged(key, 0);
     }
 
-    /** Returns a condition that is true if the last change of the key was at this revision. 0 means that the key does not exist. */
+    /**
+     * Returns a condition that is true if the last change of the key was at {@code modRevision}. The value 0 means that the key
+     * does not exist.
+     */
     public static KvCompare unchanged(final byte[] key, final long modRevision) {
         return number(KvRange.key(key), Property.MOD_REVISION, Relation.EQUAL, modRevision);
     }

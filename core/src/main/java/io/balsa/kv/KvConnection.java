@@ -16,7 +16,10 @@ import java.util.function.UnaryOperator;
 final class KvConnection implements AutoCloseable {
     /** Maximum time in milliseconds between two checks for changes. */
     private static final int MOST_PAUSE_MS = 50;
-    /** A node that is cut off from the leader gets no more changes. With a maximum age, the client then reads them from the leader. */
+    /**
+     * A node that is cut off from the leader gets no more changes. This mode limits the age of the data, so the client then reads
+     * from the leader.
+     */
     private static final ReadMode RECENT = ReadMode.localWithin(Duration.ofSeconds(2));
 
     private final AutoCloseable connection;

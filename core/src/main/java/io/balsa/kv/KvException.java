@@ -21,8 +21,8 @@ public final class KvException extends RuntimeException {
     }
 
     /**
-     * Returns a revision of the store, or 0. With {@link KvStatus#COMPACTED}, it is the oldest revision that the request could have used.
-     * Otherwise it is the newest revision.
+     * Returns the revision that the store reported with the error; 0 if it reported none. With {@link KvStatus#COMPACTED}, this is
+     * the oldest revision that the request could have used. With any other status, it is the newest revision.
      */
     public long revision() {
         return revision;

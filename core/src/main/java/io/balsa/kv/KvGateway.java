@@ -5,7 +5,8 @@ import java.util.Properties;
 
 /**
  * Gives access to the store for clients that use another protocol. A gateway runs in the process of a node, and sends its requests to that
- * node. {@link KvServer} finds the implementation with a {@link java.util.ServiceLoader} and starts it with the node.
+ * node. {@link KvServer} finds the implementation with a {@link java.util.ServiceLoader} and starts the gateway when the node
+ * starts.
  *
  * <p>Settings of the node that begin with {@link #settingsPrefix} belong to the gateway. If there are no such settings, the gateway is not
  * started.
@@ -16,7 +17,7 @@ public interface KvGateway {
 
     /**
      * Returns default values for settings of the node. A value applies only if the user has not set that setting. The gateway may need
-     * values other than the node's own defaults, such as a higher limit for commands.
+     * values other than the node's own defaults, such as a higher limit for the size of commands.
      *
      * @param settings the settings of the gateway
      * @throws IllegalArgumentException if a setting is unknown or out of range; the message names it

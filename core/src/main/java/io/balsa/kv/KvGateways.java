@@ -11,7 +11,7 @@ import java.util.ServiceLoader;
 import org.agrona.CloseHelper;
 
 /**
- * The gateways that the settings of a node enable.
+ * The gateways that are enabled in the settings of a node.
  *
  * <p>Threading: one thread at a time.
  */

@@ -27,7 +27,7 @@ final class KvItem {
         return buffer;
     }
 
-    /** Returns the offset after the item. */
+    /** Returns the offset of the first byte after the item. */
     int end() {
         return offset + KvItemLayout.length(buffer, offset);
     }

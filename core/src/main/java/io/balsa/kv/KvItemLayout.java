@@ -62,8 +62,8 @@ final class KvItemLayout {
     static final int DESCENDING = 0x80;
 
     /**
-     * Length of a read's options, which have eight bytes each. They are the record limit, four revision bounds, and the offset at which
-     * the returned value starts. Only a read of a single key uses this offset.
+     * Total length of a read's options. Each option has eight bytes. The options are the record limit, four revision bounds, and
+     * the offset at which the returned value starts. Only a read of a single key uses this offset.
      */
     static final int READ_OPTIONS_LENGTH = 48;
 

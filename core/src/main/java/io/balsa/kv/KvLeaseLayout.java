@@ -109,7 +109,10 @@ public final class KvLeaseLayout {
         return new KvLease(id, number(buffer, 0), number(buffer, 1), keys);
     }
 
-    /** Returns whether some keys or leases did not fit into a response. To get the rest, repeat the query after the last key or id. */
+    /**
+     * Returns whether some keys or leases did not fit into a response. To get the rest, repeat the query and pass the last returned key or
+     * id.
+     */
     public static boolean hasMore(final byte[] response) {
         return KvResultLayout.isThen(KvResponses.checked(response));
     }

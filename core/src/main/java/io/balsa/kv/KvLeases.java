@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates, renews and ends leases. Each lease has a timer with the same id, which expires when the lease ends.
+ * Creates, renews and ends leases. Each lease has a timer with the same id. This timer is set to the end time of the lease.
  *
  * <p>Leases are paused while the cluster has no leader, because no client can renew them then. While there are leases, a timer (the
  * <em>pulse</em>) expires each second to detect these periods. If the pulse is late, or if the leader has changed, all leases are extended

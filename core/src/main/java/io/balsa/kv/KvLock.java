@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * A lock that this client holds, or a leadership that it has won. The lease of the lock is renewed in the background until the lock is
  * closed.
  *
- * <p>The lock with the name N is held by the oldest key that begins with {@code N/}. Each client creates a key with this prefix and with
- * its own lease. Then the client waits until all older keys are deleted. If a client disappears, its lease ends and its key is deleted.
- * Locks of etcd work in the same way.
+ * <p>The lock with the name N is held by the oldest key that begins with {@code N/}. Each client creates a key with this prefix, and
+ * attaches the key to its own lease. Then the client waits until all older keys are deleted. If a client disappears, its lease ends and its
+ * key is deleted. Locks of etcd work in the same way.
  *
  * <p>A client can lose a lock without noticing it at once, for example during a long pause of its process. So the resource that the lock
- * protects must check the {@link #token}. For keys of this store, add {@link #isHeld} to each transaction.
+ * protects must check the {@link #token}. If the lock protects keys of this store, add {@link #isHeld} to each transaction.
  *
  * <p>Threading: any thread.
  */
@@ -150,7 +150,7 @@ public final class KvLock implements AutoCloseable {
             renewal.close();
         } catch (final ClientException e) {
             System.getLogger("io.balsa.kv")
-                    .log(System.Logger.Level.DEBUG, "the lock is released when its lease ends", e);
+                    .log(System.Logger.Level.DEBUG, "the release failed; the lock is freed when its lease ends", e);
         }
     }
 }

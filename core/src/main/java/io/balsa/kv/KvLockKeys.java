@@ -14,12 +14,12 @@ import java.util.Arrays;
 public final class KvLockKeys {
     private final KvRange range;
 
-    /** Creates the keys of the lock with the given name. */
+    /** Describes the keys of the lock with the given name. */
     public KvLockKeys(final byte[] name) {
         range = KvRange.prefix(join(name, "/"));
     }
 
-    /** Creates the keys of the lock with the given name, which is text. */
+    /** Describes the keys of a lock whose name is given as text. */
     public KvLockKeys(final String name) {
         this(name.getBytes(UTF_8));
     }
@@ -29,12 +29,12 @@ public final class KvLockKeys {
         return range;
     }
 
-    /** Returns the key of a client with this lease. */
+    /** Returns the key of the client that uses the given lease. */
     public byte[] key(final long leaseId) {
         return join(range.from(), Long.toHexString(leaseId));
     }
 
-    /** Returns a read of the key that holds the lock. */
+    /** Returns the read operation that finds the key of the lock's holder. */
     public KvRead holder() {
         return KvRead.of(range).sortedBy(KvSort.CREATE_REVISION, false).limit(1);
     }

@@ -56,7 +56,7 @@ public final class KvLogin {
         return token;
     }
 
-    /** Returns a command or query that is executed with the rights of a user. */
+    /** Wraps a command or query, so that it is executed with the rights of the token's user. */
     public static byte[] asUser(final byte[] token, final byte[] request) {
         final byte[] wrapped = new byte[KvRequestLayout.HEADER_LENGTH + token.length + request.length];
         final UnsafeBuffer buffer = new UnsafeBuffer(wrapped);
@@ -67,8 +67,8 @@ public final class KvLogin {
     }
 
     /**
-     * Returns a query that any node of this process executes with all rights. A caller that acts for a user must check that user's rights
-     * itself.
+     * Wraps a query, so that any node in this process executes it with all rights. A caller that acts for a user must check that user's
+     * rights itself.
      */
     public static byte[] asThisProcess(final byte[] query) {
         return asUser(OF_THIS_PROCESS, query);

@@ -21,7 +21,7 @@ public final class KvPagedRead {
     private static final int MOST_ATTEMPTS = 10;
 
     private final KvRead read;
-    /** The read sees only the first {@code changeCount} changes of the transaction at its revision; 0 means all changes. */
+    /** The read sees only the first {@code changeCount} changes of the transaction that created {@code revision}; 0 means all changes. */
     private final long changeCount;
 
     private final List<KvRecord> records = new ArrayList<>();
@@ -140,7 +140,7 @@ public final class KvPagedRead {
     }
 
     /**
-     * Adds the next bytes to the value of the last record. If a transaction has set this value and then replaced it, a read at the
+     * Adds the next bytes to the value of the last record. If one transaction has set this value and then replaced it, a read at the
      * transaction's revision does not find the value. The value then stays truncated.
      */
     private void addToValue(final List<KvRecord> same) {

@@ -7,9 +7,9 @@ import java.util.List;
 /**
  * Completes the result of a transaction whose records did not fit into one response.
  *
- * <p>An operation sees the changes of the operations before it, but not the changes of later operations. So its remaining records are read
- * from the history, in the state directly after the changes of the earlier operations. Each put is one change, and each deleted key is one
- * change.
+ * <p>An operation sees the changes of the operations before it, but not the changes of later operations. So the remaining records of an
+ * operation are read from the history. They show the state directly after the earlier operations. Each put is one change, and each deleted
+ * key is one change.
  *
  * <p>The caller runs all {@link #reads} to their end, and then calls {@link #result}.
  *
@@ -50,7 +50,10 @@ public final class KvPagedTxn {
         }
     }
 
-    /** Returns a read for each executed put, delete and read. If a result is complete already, its read sends no query. */
+    /**
+     * Returns a read for each executed put, delete and read. If the result of an operation is already complete, the read for that operation
+     * sends no query.
+     */
     public List<KvPagedRead> reads() {
         return List.copyOf(reads);
     }

@@ -26,7 +26,7 @@ public record KvPassword(byte[] salt, int iterations, byte[] verifier) {
 
     static final int DEFAULT_ITERATIONS = 100_000;
 
-    /** Creates the data for checking this password later. Takes about a tenth of a second. */
+    /** Creates the data with which the store can later check the given password. Takes about a tenth of a second. */
     public static KvPassword of(final String password) {
         final byte[] salt = new byte[SALT_LENGTH];
         new SecureRandom().nextBytes(salt);
@@ -46,7 +46,7 @@ public record KvPassword(byte[] salt, int iterations, byte[] verifier) {
                     .generateSecret(new PBEKeySpec(characters, salt, iterations, KEY_LENGTH * Byte.SIZE))
                     .getEncoded();
         } catch (final GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no PBKDF2WithHmacSHA256", e);
+            throw new IllegalStateException("this JVM does not support PBKDF2WithHmacSHA256", e);
         }
     }
 
@@ -54,7 +54,7 @@ public record KvPassword(byte[] salt, int iterations, byte[] verifier) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(bytes);
         } catch (final GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no SHA-256", e);
+            throw new IllegalStateException("this JVM does not support SHA-256", e);
         }
     }
 }

@@ -86,7 +86,7 @@ final class KvPermits {
 
     /**
      * Returns whether a user may read or write all keys of a lease. There may be very many keys, and each put with the lease needs this
-     * check. So after one permitted key, the check skips all other keys that the same permission covers.
+     * check. So when a permission covers one key, the check skips all other keys that the same permission covers.
      */
     private boolean ownsLease(final KvRights rights, final String user, final long leaseId, final boolean isWrite) {
         int length = leaseId == 0 ? 0 : store.leases().nextKey(leaseId, key, 0);

@@ -10,9 +10,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>Ownership: the arrays are not copied and must not change.
  *
- * @param from the only key, or the first one
+ * @param from first key of the range, or its only key
  * @param to first key after the range; empty if there is no upper bound, or if the range is one key
- * @param isOneKey whether the range is the key {@code from}
+ * @param isOneKey whether the range contains only the key {@code from}
  */
 public record KvRange(byte[] from, byte[] to, boolean isOneKey) {
     private static final byte[] NONE = new byte[0];
@@ -34,7 +34,7 @@ public record KvRange(byte[] from, byte[] to, boolean isOneKey) {
         return to.length == 0 ? new KvRange(new byte[1], new byte[1], false) : new KvRange(from, to, false);
     }
 
-    /** Returns all keys from {@code from} on. */
+    /** Returns all keys that are equal to or greater than {@code from}. */
     public static KvRange from(final byte[] from) {
         return new KvRange(from, NONE, false);
     }

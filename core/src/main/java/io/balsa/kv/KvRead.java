@@ -8,8 +8,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Reads the records of a range, either as a query of its own or within a transaction.
  *
  * <p>A response contains as many records as fit. If {@link KvRecords#isCut} is true, send the same read again with two modified settings.
- * Set {@link #revision} to {@link KvRecords#revision}, and set {@link #after} to the last key. All parts then show the same revision. To
- * continue a read that was part of a transaction, use {@link KvPagedTxn}.
+ * Set {@link #revision} to {@link KvRecords#revision}, and set {@link #after} to the last returned key. All parts then show the same
+ * revision. To continue a read that was part of a transaction, use {@link KvPagedTxn}.
  *
  * <p>Threading: one thread until it is encoded. Ownership: arrays are not copied and must not change.
  */
@@ -113,7 +113,8 @@ public final class KvRead implements KvOperation {
     }
 
     /**
-     * @param changeCount the read sees only the first {@code changeCount} changes of the transaction at its revision; 0 means all changes
+     * @param changeCount the read sees only the first {@code changeCount} changes of the transaction that created the requested revision; 0
+     *     means all changes
      */
     byte[] toQuery(final long changeCount) {
         final byte[] bytes = new byte[KvRequestLayout.HEADER_LENGTH + length()];

@@ -47,8 +47,8 @@ final class KvReads {
     }
 
     /**
-     * Executes a read that sees only the first {@code changeCount} changes of the transaction at its revision. All changes of that revision
-     * must be in the history.
+     * Executes a read that sees only the first {@code changeCount} changes of the transaction that created the requested revision. All
+     * changes of that revision must be in the history.
      */
     void runInside(final KvItem read, final long changeCount, final KvResultWriter results) {
         store.showInside(cursor, read.number(), changeCount);
@@ -89,7 +89,7 @@ final class KvReads {
                 : 0;
     }
 
-    /** Adds the previous records of a put or delete. Returns the flags of the result. */
+    /** Adds the records that a put or delete replaces or removes. Returns the flags of the result. */
     int addPrevious(final KvItem operation, final KvResultWriter results) {
         store.show(cursor, Long.MAX_VALUE);
         final DirectBuffer buffer = operation.buffer();

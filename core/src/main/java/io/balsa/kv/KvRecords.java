@@ -9,10 +9,10 @@ import org.agrona.DirectBuffer;
  *
  * @param revision newest revision directly after the operation
  * @param count for a delete, the number of deleted keys. For a read, the number of keys in the range, regardless of the read's limit and
- *     bounds; 0 if the read continues after a key
+ *     bounds; 0 if the read continues an earlier read
  * @param hasMore whether records were omitted because of the read's limit
- * @param isCut whether the response had no space for all records. To get the remaining records, read again after the last key, see
- *     {@link KvRead}. For the result of a transaction, use {@link KvClient#complete}
+ * @param isCut whether the response had no space for all records. To get the remaining records, send another read that starts after the
+ *     last returned key, see {@link KvRead}. For the result of a transaction, use {@link KvClient#complete}
  * @param records the records that were read; for a put or a delete, the previous records if they were requested
  */
 public record KvRecords(long revision, long count, boolean hasMore, boolean isCut, List<KvRecord> records)

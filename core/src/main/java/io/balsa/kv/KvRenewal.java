@@ -21,7 +21,7 @@ public final class KvRenewal implements AutoCloseable {
     private volatile long renewedNs;
     private volatile boolean isRefused;
 
-    /** @param ttl time after which the lease ends if this process disappears, at least a millisecond */
+    /** @param ttl time after which the lease ends if this process disappears; must be at least one millisecond */
     public KvRenewal(final KvClient client, final Duration ttl) {
         this.client = client;
         ttlNs = ttl.toNanos();

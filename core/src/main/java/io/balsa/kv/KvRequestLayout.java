@@ -37,7 +37,7 @@ import org.agrona.MutableDirectBuffer;
  *   LEASE_GRANT and other requests about leases: see {@link KvLeaseLayout}
  *   AS_USER               token        a request            0                                 -
  *   LOGIN, SALT: see {@link KvLogin}
- *   CHANGE_RIGHTS         -            new rights           number of changes before          -
+ *   CHANGE_RIGHTS         -            new rights           current version of the rights     -
  *   RIGHTS     (query)    -            -                    0                                 -
  *   OWN_RIGHTS (query)    -            -                    0                                 -
  *   RAISE_ALARM, DISARM_ALARM, ALARMS: see {@link KvAlarmLayout}
@@ -79,13 +79,13 @@ public final class KvRequestLayout {
     public static final int COMPARE_VERSION = 3;
     /** Sets a value if the key has the expected value. */
     public static final int COMPARE_VALUE = 4;
-    /** Appends bytes to a value. The value of a missing key is empty. */
+    /** Appends bytes to a value. A key that does not exist is treated as having an empty value. */
     public static final int APPEND = 5;
     /** Removes a key if it has the expected version. */
     public static final int DELETE_IF_VERSION = 6;
     /** Removes a key if it has the expected value. */
     public static final int DELETE_IF_VALUE = 7;
-    /** Executes operations together, depending on conditions. */
+    /** Checks conditions, and then executes one of two lists of operations atomically. */
     public static final int TRANSACTION = 8;
     /** Discards old revisions. */
     public static final int COMPACT = 9;
@@ -127,7 +127,7 @@ public final class KvRequestLayout {
     public static final int DISARM_ALARM = 27;
     /** Returns the members with an alarm. */
     public static final int ALARMS = 28;
-    /** Returns the user of the request and that user's roles, but not the password. */
+    /** Returns the user of the request and that user's roles, but not the user's password. */
     public static final int OWN_RIGHTS = 29;
 
     /** Bit in the argument of {@link #SCAN} that omits the values. */

@@ -39,7 +39,7 @@ import org.agrona.MutableDirectBuffer;
  * <ul>
  *   <li>{@code version}: a log index (int64); 0 means "no such key".
  *   <li>{@code value length}: length of the complete value in bytes. After a command, it is the length of the new value.
- *   <li>{@code more}: 1 if there are further entries. To get them, scan again after the last key.
+ *   <li>{@code more}: 1 if there are further entries. To get them, send another scan that starts after the last returned key.
  *   <li>{@code value held}: 0 if the entry has no value here. Either only keys were requested, or the entry is too large for a
  *       response. In the second case, use GET to read the value.
  * </ul>

@@ -8,7 +8,7 @@ public final class KvResponses {
     private KvResponses() {}
 
     /**
-     * Returns the newest revision from the response to a command.
+     * Returns the store's newest revision, as reported in the response to a command.
      *
      * @throws KvException if the store rejected the command
      */

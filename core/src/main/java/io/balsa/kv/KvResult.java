@@ -5,6 +5,9 @@ public sealed interface KvResult permits KvRecords, KvTxnResult {
     /** Returns the newest revision directly after the operation. */
     long revision();
 
-    /** Returns whether the result contains all its records with their whole values. A read of only the keys omits the values, too. */
+    /**
+     * Returns whether the result contains all its records with their whole values. If a read asked for keys only, the omitted values count
+     * as missing.
+     */
     boolean isWhole();
 }

@@ -65,7 +65,7 @@ final class KvResultWriter {
         return true;
     }
 
-    /** Writes a record with a part of its value. Returns the offset after it. */
+    /** Writes a record with a part of its value. Returns the offset after the record. */
     static int put(
             final MutableDirectBuffer target,
             final int offset,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable. The maps are sorted by name.
  *
- * @param isEnabled whether each request needs a user. If false, as in a new store, every client may do everything
+ * @param isEnabled whether each request must identify a user. If false, as in a new store, every client may do everything
  * @param users the users, by name
  * @param roles permissions of each role, by its name
  */
@@ -58,7 +58,8 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
     }
 
     /**
-     * Returns these rights with a new or changed role. If the permissions are null, deletes the role, and also removes it from its users.
+     * Returns these rights with a new or changed role. If the permissions are null, deletes the role, and also removes it from all users
+     * that have it.
      */
     public KvRights withRole(final String name, final @Nullable List<Permission> permissions) {
         final Map<String, List<Permission>> changed = new TreeMap<>(roles);
@@ -81,7 +82,7 @@ public record KvRights(boolean isEnabled, Map<String, User> users, Map<String, L
         return new KvRights(enable, users, roles);
     }
 
-    /** Returns only one user and that user's roles, without the password. */
+    /** Returns a copy that contains only the given user and that user's roles. The password is omitted. */
     KvRights of(final String userName) {
         final User user = users.get(userName);
         if (user == null) {

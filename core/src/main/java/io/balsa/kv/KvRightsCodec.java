@@ -76,11 +76,11 @@ final class KvRightsCodec {
                 roles.put(text(in), permissions(in));
             }
             if (in.hasRemaining()) {
-                throw new IllegalArgumentException("bytes after the rights: count=" + in.remaining());
+                throw new IllegalArgumentException("extra bytes after the rights: count=" + in.remaining());
             }
             return new KvRights(isEnabled, users, roles);
         } catch (final BufferUnderflowException e) {
-            throw new IllegalArgumentException("the rights end too early", e);
+            throw new IllegalArgumentException("the encoded rights are truncated", e);
         }
     }
 

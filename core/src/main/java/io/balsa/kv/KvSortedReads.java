@@ -81,7 +81,8 @@ final class KvSortedReads {
     }
 
     /**
-     * Returns the record after which the read continues, or null. Its key exists, because the earlier part was read at the same revision.
+     * Returns the record after which the read continues; null for the first part of a read. The record's key exists, because the earlier
+     * part was read at the same revision.
      */
     private @Nullable Candidate after(final KvItem read) {
         final DirectBuffer buffer = read.buffer();

@@ -202,7 +202,7 @@ public final class KvStateMachine implements TimedStateMachine {
         checkAdministrator("", credentials);
     }
 
-    /** {@inheritDoc} The user is checked only if there are no credentials. */
+    /** {@inheritDoc} {@code user} identifies the client only if the credentials are empty. */
     @Override
     public void checkAdministrator(final String user, final byte[] credentials) {
         parts.access.checkAdministrator(user, credentials, timers == null ? 0 : timers.timeMs());
@@ -237,9 +237,9 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     /**
-     * Sets how far a watch on this node may lag, in bytes of changes. A watch with a smaller lag continues after a compaction. For this
-     * purpose, the store keeps the compacted changes in memory. A leader whose store is full releases them. The default is 0. Any thread
-     * may call this.
+     * Sets how far a watch on this node may lag, in bytes of changes. A compaction does not end a watch that lags less than this. For this
+     * purpose, the store keeps the compacted changes in memory. A leader whose store is full discards these changes. The default is 0. Any
+     * thread may call this.
      */
     public void allowWatchLag(final long bytes) {
         watchLagBytes = bytes;

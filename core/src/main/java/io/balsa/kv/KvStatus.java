@@ -29,7 +29,7 @@ public enum KvStatus {
     TOO_MANY_OPERATIONS(10),
     /** The request needs a user; nothing was changed. */
     USER_REQUIRED(11),
-    /** The login has expired, or the user or its password has changed; nothing was changed. */
+    /** The login has expired, or the user was removed, or the user's password has changed; nothing was changed. */
     INVALID_TOKEN(12),
     /** There is no such user, or the password is wrong. */
     WRONG_PASSWORD(13),

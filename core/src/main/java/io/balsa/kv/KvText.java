@@ -58,7 +58,7 @@ public final class KvText {
         };
     }
 
-    /** Returns the name of a user without control characters, so that it cannot fake a line of output. */
+    /** Formats a user name for output. The result has no control characters, so a name cannot fake a line of output. */
     public static String name(final String user) {
         return user.replaceAll("\\p{Cc}", "?");
     }

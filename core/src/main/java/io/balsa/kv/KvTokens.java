@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the state machine's thread.
  */
 final class KvTokens {
-    /** Time after which a user must log in again. */
+    /** Lifetime of a token, counted from the login. Afterwards, the user must log in again. */
     static final long LIFETIME_MS = 12 * 60 * 60 * 1000;
     /** Maximum number of tokens. At this limit, a new login makes the oldest token invalid. */
     static final int MOST = 10_000;

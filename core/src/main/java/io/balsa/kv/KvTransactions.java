@@ -121,7 +121,7 @@ final class KvTransactions {
 
     private KvStatus check(final KvItem operation) {
         if (operation.kind() == KvItemLayout.READ) {
-            // If the store keeps no history, reject a read at a given revision. The state before the transaction is
+            // If the store keeps no history, reject a read that names a revision. The state before the transaction is
             // lost as soon as the transaction changes something.
             return operation.number() > 0 && !store.limits().keepSomething()
                     ? KvStatus.COMPACTED

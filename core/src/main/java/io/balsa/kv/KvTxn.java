@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one thread until it is encoded.
  */
 public final class KvTxn implements KvOperation {
-    /** Maximum number of conditions, and of operations in each branch. */
+    /** Maximum number of conditions in a transaction. The same limit applies to the operations of each branch. */
     public static final int MAX_OPERATIONS = 0xFFFF;
     /** Maximum depth of nested transactions. */
     public static final int MAX_DEPTH = 64;

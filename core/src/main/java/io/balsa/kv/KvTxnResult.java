@@ -7,7 +7,8 @@ import org.agrona.DirectBuffer;
 /**
  * The result of a transaction.
  *
- * @param revision newest revision after the transaction; for a nested transaction, the revision at its own end
+ * @param revision newest revision after the transaction; for a nested transaction, the newest revision directly after that nested
+ *     transaction
  * @param isThen whether all conditions were fulfilled, so that the operations of {@link KvTxn#then} were executed
  * @param results one result per executed operation, in the same order
  */
@@ -25,7 +26,7 @@ public record KvTxnResult(long revision, boolean isThen, List<KvResult> results)
                 results(buffer, KvResultLayout.HEADER_LENGTH, KvResultLayout.resultCount(buffer)));
     }
 
-    /** Returns the result of a put, delete or read by its position. */
+    /** Returns the result at the given position, which must belong to a put, delete or read. */
     public KvRecords records(final int index) {
         return (KvRecords) results.get(index);
     }

@@ -54,7 +54,7 @@ public final class KvUsers {
     }
 
     /**
-     * Changes the rights. If another client changes them at the same time, the change is computed again.
+     * Changes the rights. If another client changes them at the same time, this method reads them again and repeats the change.
      *
      * @param change computes the new rights from the current rights; it may throw an exception to cancel the change
      * @return the total number of changes of the rights so far
@@ -107,7 +107,7 @@ public final class KvUsers {
     /**
      * Sets the password of a user, who keeps the current roles. If the user does not exist, creates it without roles.
      *
-     * @param password the new password; null for a user who cannot log in, and needs a certificate
+     * @param password the new password; null if the user must use a client certificate instead of a password
      */
     public void setPassword(final String name, final @Nullable String password) {
         final KvPassword hashed = password == null ? null : hash(name, password);
@@ -134,7 +134,7 @@ public final class KvUsers {
         change(rights -> rights.withRole(name, List.of(permissions)));
     }
 
-    /** Deletes a role, and removes it from its users. */
+    /** Deletes a role, and removes it from all users that have it. */
     public void deleteRole(final String name) {
         change(rights -> rights.withRole(name, null));
     }

@@ -16,8 +16,8 @@ public final class KvWatch implements AutoCloseable {
     /** First revision that the watcher has not received yet. */
     private volatile long nextRevision;
     /**
-     * The group of watches with the same range. The field is set only while this watch is up to date and gets new changes from the hub's
-     * shared query. Owned by the hub.
+     * The group of watches with the same range. The field is non-null only while this watch is up to date and gets new changes from the
+     * hub's shared query. Owned by the hub.
      */
     volatile @Nullable KvWatchGroup group;
 
@@ -54,7 +54,7 @@ public final class KvWatch implements AutoCloseable {
         return group == null ? nextRevision - 1 : Math.max(nextRevision - 1, common);
     }
 
-    /** Continues after the watcher has refused changes. */
+    /** Resumes a watch that is paused because the watcher has refused changes. */
     public void resume() {
         hub.resume(this);
     }

@@ -54,7 +54,7 @@ public final class KvWatchHub implements AutoCloseable {
      * Starts the thread of the hub.
      *
      * @param queries executes a query and waits for the response; a local query is enough
-     * @param maxPauseMs maximum time until the hub looks for new changes. It can be long if the caller uses {@link #wake}
+     * @param maxPauseMs maximum time between two checks for new changes. It can be long if the caller uses {@link #wake}
      */
     public KvWatchHub(final UnaryOperator<byte[]> queries, final long maxPauseMs) {
         reader = new KvChangeReader(queries);
@@ -68,7 +68,7 @@ public final class KvWatchHub implements AutoCloseable {
      * Starts a watch.
      *
      * @param fromRevision first revision whose changes the watcher wants; it may be in the future
-     * @param withPrevious whether the watcher wants the record before each change
+     * @param withPrevious whether each change must also contain the previous record of its key
      * @throws IllegalArgumentException if the range is one empty key, or a bound is longer than any key
      */
     public KvWatch watch(
@@ -152,14 +152,14 @@ public final class KvWatchHub implements AutoCloseable {
                 }
             } catch (final RuntimeException | OutOfMemoryError e) {
                 // The changes of a large revision may need more heap than is free now. The thread must not end, because
-                // all watches would stop without an error.
+                // all watches would then stop silently.
                 LOG.log(System.Logger.Level.DEBUG, "changes cannot be read now; trying again", e);
                 LockSupport.parkNanos(RETRY_NS);
             }
         }
     }
 
-    /** Reads new changes once for all watchers that are up to date. Returns whether the hub has made progress. */
+    /** Reads new changes with one shared query, for all watchers that are up to date. Returns whether the hub has made progress. */
     private boolean follow() {
         if (current.isEmpty()) {
             return false;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KvWatchIndex {
     private final Map<List<Object>, KvWatchGroup> groups = new HashMap<>();
-    /** Maps the first key of each segment to the groups that cover it. */
+    /** Maps the first key of each segment to the groups that cover the segment. */
     private final NavigableMap<byte[], List<KvWatchGroup>> segments = new TreeMap<>(Arrays::compareUnsigned);
 
     private int previousWanted;

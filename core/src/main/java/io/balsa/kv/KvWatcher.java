@@ -7,7 +7,7 @@ public interface KvWatcher {
     /**
      * Receives the next changes in order. Each call contains only whole revisions. No change is left out or repeated.
      *
-     * @param revision the watcher now has all changes of its range up to this revision, which can be higher than the revision of the last
+     * @param revision the watcher now has all changes of its range up to this revision. It can be higher than the revision of the last
      *     change
      * @return false if the watcher cannot take the changes now. It gets them again after {@link KvWatch#resume}
      */

@@ -5,7 +5,7 @@ import io.balsa.statemachine.StateMemory;
 import java.util.function.LongSupplier;
 
 /**
- * Decides whether the store may grow, and logs when it becomes full and when it has room again.
+ * Decides whether the store may grow. Logs a message when the store becomes full, and another when the store has room again.
  *
  * <p>Some memory is reserved for the rest of the node. An open snapshot also needs memory, because the store copies pages before it changes
  * them. Threading: one owner.
@@ -72,8 +72,8 @@ final class StoreRoom {
     }
 
     /**
-     * Returns whether the history exceeds a quarter of the reserved memory, while the commands need at most an eighth. Discarding the
-     * history then frees more memory than the commands use.
+     * Returns whether the history uses more than a quarter of the reserved memory, and the given commands need at most an eighth.
+     * Discarding the history then frees more memory than the commands use.
      */
     boolean isPaidForBy(final long historyBytes, final long commandBytes) {
         return historyBytes > reservedBytes / 4 && MOST_GROWTH * commandBytes <= reservedBytes / 8;

@@ -88,7 +88,7 @@ public final class BPlusTree implements AutoCloseable {
         return arrive(path.seek(balance.root(), key, offset, length));
     }
 
-    /** Moves to the first entry whose key is greater than the given one, or equal to it. Returns false if there is none. */
+    /** Moves to the first entry whose key is equal to or greater than the given key. Returns false if there is none. */
     boolean seekFrom(final DirectBuffer key, final int offset, final int length) {
         return seek(key, offset, length) || arrive(path.slot() < PageLayout.count(path.leaf()) || path.nextLeaf());
     }
@@ -299,7 +299,7 @@ public final class BPlusTree implements AutoCloseable {
         return entryOffset;
     }
 
-    /** Stores in the current entry where its last change is in the history. {@code ChangeLog} calls this position a place. */
+    /** Updates the current entry with the position of its last change in the history. {@code ChangeLog} calls this position a place. */
     void change(final long place) {
         final UnsafeBuffer leaf = writableLeaf();
         LeafEntry.change(leaf, payload(), place);

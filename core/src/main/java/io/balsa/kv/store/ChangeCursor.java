@@ -69,8 +69,8 @@ public final class ChangeCursor {
     }
 
     /**
-     * Returns whether the record before the change is available. It is available if the key existed then, and that revision is not
-     * compacted.
+     * Returns whether the record before the change is available. It is available if the key existed before the change, and the revision
+     * before the change is not compacted.
      */
     public boolean hasBefore() {
         return ChangeLayout.has(page, offset, ChangeLayout.HAS_BEFORE) && revision() > store.compactedRevision();

@@ -21,9 +21,9 @@ import org.agrona.MutableDirectBuffer;
  * key. If the change replaced a {@link LeafEntry}, that entry follows the key.
  *
  * <p>The jumps are skip pointers that speed up the search for a change. To choose the jump of a change, the store starts at the key's
- * previous change and follows two jumps. If both have the same span, the new jump points to the target of the second jump. Otherwise, it
- * points to the previous change. In the newest page of the log, all jumps point to the previous change. With these jumps, a search among n
- * changes of a key needs about log n steps.
+ * previous change and follows two jumps. If these two jumps have the same span, the new jump points to the target of the second one.
+ * Otherwise, the new jump points to the previous change. In the newest page of the log, all jumps point to the previous change. With these
+ * jumps, a search among n changes of a key needs about log n steps.
  *
  * <p>Threading: stateless. Ownership: the caller keeps the buffers.
  */
@@ -33,7 +33,7 @@ final class ChangeLayout {
     static final int HAS_BEFORE = 1;
     /** The change has deleted the key. */
     static final int DELETES = 2;
-    /** The value before the change is a prefix of the value after it. Both use the same chain of pages, which the later value owns. */
+    /** The key's old value is a prefix of its new value. Both use the same chain of pages, which the new value owns. */
     static final int SHARES_VALUE = 4;
 
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;

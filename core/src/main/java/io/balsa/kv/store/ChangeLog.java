@@ -50,7 +50,7 @@ final class ChangeLog {
     private long firstKept = 1;
     private long end = 1;
     private long keptBytes;
-    /** Length of the changes that are forgotten but not released. */
+    /** Length of the changes that are forgotten, but whose memory is not released yet. */
     private long forgottenBytes;
 
     ChangeLog(final PageArena arena) {
@@ -215,7 +215,7 @@ final class ChangeLog {
         return place;
     }
 
-    /** Returns the place of the next change, or {@link #END}. */
+    /** Returns the place of the next change, or {@link #END} if there is none. */
     long next(final long place) {
         final long after = place + ChangeLayout.length(pageOf(place), offsetOf(place));
         final long number = place >>> OFFSET_BITS;

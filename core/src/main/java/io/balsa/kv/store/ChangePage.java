@@ -1,6 +1,6 @@
 package io.balsa.kv.store;
 
-/** A summary of one page of the {@link ChangeLog}, which avoids reading the page itself. Threading: one thread. */
+/** A summary of one page of the {@link ChangeLog}. With the summary, the store need not read the page itself. Threading: one thread. */
 final class ChangePage {
     /** Number of the page in the {@link PageArena}. */
     int id;

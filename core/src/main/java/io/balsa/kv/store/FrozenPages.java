@@ -58,8 +58,8 @@ final class FrozenPages {
     }
 
     /**
-     * Returns the first page from the given number on that no longer shares its memory with this snapshot. Returns a negative number if
-     * there is none.
+     * Returns the number of the next page that no longer shares its memory with this snapshot. The search starts at page {@code id}.
+     * Returns a negative number if there is no such page.
      */
     int nextApart(final int id) {
         return apart.nextSetBit(id);

@@ -48,7 +48,9 @@ final class KeptHistory {
         return firstRecorded;
     }
 
-    /** Returns the oldest revision from which all changes are in memory, even if they are forgotten. */
+    /**
+     * Returns the oldest revision R such that all changes of R and of later revisions are still in memory. Forgotten changes count, too.
+     */
     long firstUnreleased() {
         return firstUnreleased;
     }

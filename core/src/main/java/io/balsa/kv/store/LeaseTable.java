@@ -38,7 +38,7 @@ public final class LeaseTable {
         return leases.size();
     }
 
-    /** Returns whether there is a lease with this id. It may have ended, and still have keys. */
+    /** Returns whether there is a lease with this id. A lease that has ended but still has keys also counts. */
     public boolean exists(final long id) {
         putId(id);
         return leases.seek(name, 0, Long.BYTES);
@@ -81,7 +81,7 @@ public final class LeaseTable {
     }
 
     /**
-     * Copies the lease's first key that is greater than a given key.
+     * Among the keys of a lease, copies the first one that is greater than a given key.
      *
      * @param target contains the given key, and is overwritten with the next key
      * @param length length of the given key in bytes, 0 to get the first key of the lease
@@ -91,7 +91,7 @@ public final class LeaseTable {
         return copyKey(keyCursor.seekAfter(name, 0, putName(id, target, 0, length)), target);
     }
 
-    /** Copies the lease's first key that is greater than or equal to a given key. See {@link #nextKey}. */
+    /** Among the keys of a lease, copies the first one that is greater than or equal to a given key. See {@link #nextKey}. */
     public int keyFrom(final long id, final MutableDirectBuffer target, final int length) {
         return copyKey(keyCursor.seek(name, 0, putName(id, target, 0, length)), target);
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class PageArena implements AutoCloseable {
     /** Means "no page"; never used as the number of a page. */
     static final int NO_PAGE = 0;
-    /** Number of bytes allocated from the operating system at once. */
+    /** Length of a chunk: the number of bytes in one allocation from the operating system. */
     static final int CHUNK_LENGTH = 1 << 20;
 
     private static final int FIRST_PAGE = NO_PAGE + 1;
@@ -169,7 +169,7 @@ final class PageArena implements AutoCloseable {
         return true;
     }
 
-    /** If the reader has released its snapshot, recovers the memory that only the snapshot used. */
+    /** If the reader has released its snapshot, makes the memory that only the snapshot used available again. */
     @SuppressWarnings("ReferenceEquality") // the same memory, not the same content
     private void takeBack() {
         final FrozenPages pages = frozen;
@@ -217,7 +217,7 @@ final class PageArena implements AutoCloseable {
         } catch (final OutOfMemoryError cause) {
             final OutOfMemoryError error = new OutOfMemoryError("no off-heap memory left for the store: reservedBytes="
                     + reservedBytes() + ", chunkBytes=" + CHUNK_LENGTH
-                    + "; free memory on the machine");
+                    + "; make more memory available on this machine");
             error.initCause(cause);
             throw error;
         }

@@ -32,7 +32,7 @@ import org.agrona.MutableDirectBuffer;
  *   <li>{@code prefix}: length of the prefix that all keys of the page share.
  *   <li>{@code heap}: offset of the first cell.
  *   <li>{@code garbage}: number of bytes after {@code heap} that no cell uses any more.
- *   <li>{@code leftmost}: in an inner page, the child with the keys before slot 0; 0 in a leaf.
+ *   <li>{@code leftmost}: in an inner page, the child that contains the keys below the key of slot 0. In a leaf, this field is 0.
  *   <li>{@code head}: the eight key bytes after the shared prefix ({@link KeyOrder#head}).
  * </ul>
  *
@@ -110,7 +110,7 @@ final class PageLayout {
         page.putShort(GARBAGE_OFFSET, (short) length, ORDER);
     }
 
-    /** Returns the child with the keys before slot 0. */
+    /** Returns the child that contains the keys below the key of slot 0. */
     static int leftmost(final DirectBuffer page) {
         return page.getInt(LEFTMOST_OFFSET, ORDER);
     }

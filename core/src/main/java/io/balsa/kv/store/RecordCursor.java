@@ -35,17 +35,17 @@ public final class RecordCursor {
     }
 
     /**
-     * Makes the cursor show the records as they were before a change. {@link ChangeLog#END} shows the current records. Call {@code seek}
-     * afterwards.
+     * Makes the cursor show the records as they were before the given change. Pass {@link ChangeLog#END} for the current records. Call
+     * {@code seek} afterwards.
      */
     void showBefore(final long change) {
         bound = change;
     }
 
     /**
-     * Moves to the first record whose key is greater than a given one, or equal to it.
+     * Moves to the first record whose key is equal to or greater than a given key.
      *
-     * @param isAfter false to accept an equal key
+     * @param isAfter true to skip a key that equals the given key
      * @return false if there is none
      */
     public boolean seek(final DirectBuffer key, final int offset, final int length, final boolean isAfter) {

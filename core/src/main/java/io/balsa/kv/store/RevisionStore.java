@@ -69,7 +69,10 @@ public final class RevisionStore implements AutoCloseable {
         return history.firstRecorded();
     }
 
-    /** Returns the oldest revision from which a {@link ChangeCursor} still finds all changes. This revision can differ between replicas. */
+    /**
+     * Returns the oldest revision at which a {@link ChangeCursor} can start without missing a change. This revision can differ between
+     * replicas.
+     */
     public long firstUnreleased() {
         return history.firstUnreleased();
     }
@@ -122,7 +125,7 @@ public final class RevisionStore implements AutoCloseable {
         cursor.showBefore(place);
     }
 
-    /** Starts a transaction at a time in milliseconds since 1970, UTC. */
+    /** Starts a transaction. {@code nowMs} is the time of the transaction, in milliseconds since 1970, UTC. */
     public void begin(final long nowMs) {
         timeMs = nowMs;
         isOpen = true;
@@ -257,7 +260,7 @@ public final class RevisionStore implements AutoCloseable {
     /**
      * Forgets all changes before a revision. This only moves the start of the history. The memory is released in small steps.
      *
-     * @param toRevision oldest revision to keep, after {@link #compactedRevision} and at most {@link #revision}
+     * @param toRevision oldest revision to keep; must be greater than {@link #compactedRevision} and at most {@link #revision}
      */
     public void compact(final long toRevision) {
         history.compact(toRevision);
@@ -291,8 +294,8 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Returns a hash of the newest and the compacted revision, the number of entries, and the sum of their versions. This method is very
-     * fast, because it does not read the entries. So the hash does not cover the bytes of keys and values.
+     * Returns a hash of a few counters, such as the newest revision, the compacted revision, the number of entries, and the sum of their
+     * versions. This method is very fast, because it does not read the entries. So the hash does not cover the bytes of keys and values.
      */
     public long quickHash() {
         long hash = StateHash.mix(StateHash.SEED, revision);

@@ -68,8 +68,8 @@ final class SlottedPage {
         }
         final int prefix = prefixLength(page);
         final int slot = length < prefix ? ~0 : searchAfterPrefix(page, prefix, key, offset, length);
-        // Now check that the key really starts with the page's shared prefix. Every cell contains that prefix. Use the
-        // cell that the caller usually reads next, to avoid an extra cache miss.
+        // Now check that the key really starts with the page's shared prefix. Every cell contains that prefix. Read the
+        // prefix from the cell that the caller usually reads next, to avoid an extra cache miss.
         final int sample = keyOffset(page, slot >= 0 ? slot : Math.max(~slot - 1, 0));
         final int common = KeyOrder.mismatch(page, sample, key, offset, Math.min(prefix, length));
         if (common == prefix) {
@@ -81,8 +81,8 @@ final class SlottedPage {
     }
 
     /**
-     * Searches for a key, and assumes without a check that it starts with the page's shared prefix. The key must be at least as long as
-     * this prefix.
+     * Searches for a key, and assumes, without checking, that the key starts with the page's shared prefix. The key must be at least as
+     * long as this prefix.
      */
     private static int searchAfterPrefix(
             final DirectBuffer page, final int prefix, final DirectBuffer key, final int offset, final int length) {
@@ -182,7 +182,7 @@ final class SlottedPage {
         updateHeads(page);
     }
 
-    /** Copies {@code fromSlot} and all later cells to the end of another page, where they must fit. */
+    /** Copies {@code fromSlot} and all later cells to the end of another page. That page must have room for them. */
     void append(final UnsafeBuffer target, final UnsafeBuffer source, final int fromSlot) {
         compact(target);
         int to = count(target);

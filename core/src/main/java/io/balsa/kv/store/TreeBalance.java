@@ -101,7 +101,7 @@ final class TreeBalance {
         return slot;
     }
 
-    /** Returns the length of the shortest prefix that distinguishes a key from the previous one in its leaf. */
+    /** Returns the length of the shortest prefix of a key that distinguishes it from the previous key in the leaf. */
     private static int separatorLength(final UnsafeBuffer leaf, final int slot) {
         final int compared = Math.min(keyLength(leaf, slot - 1), keyLength(leaf, slot));
         return KeyOrder.mismatch(leaf, keyOffset(leaf, slot - 1), leaf, keyOffset(leaf, slot), compared) + 1;
@@ -130,7 +130,7 @@ final class TreeBalance {
         }
     }
 
-    /** Returns whether the children before and after a separator can be merged. */
+    /** Returns whether the two child pages on either side of a separator key can be merged. */
     private boolean canMerge(final UnsafeBuffer parent, final int separator) {
         final UnsafeBuffer left = arena.page(child(parent, separator));
         final UnsafeBuffer right = arena.page(child(parent, separator + 1));

@@ -12,8 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class TreePath {
     /**
-     * Maximum height of a tree. No tree reaches it, because page numbers are ints, and an inner page has at least four children before it
-     * splits.
+     * Maximum height of a tree. No tree reaches this height, because page numbers are ints, and an inner page has at least four children
+     * before it splits.
      */
     static final int MAX_HEIGHT = 32;
 

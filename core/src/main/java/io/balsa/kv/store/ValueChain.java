@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  *
  * <p>All fields are little endian. {@code next} is 0 in the last page. {@code last} is valid only in the first page, and lets an append
- * find the end of the chain at once. Every page except the last is full. The length of the value is stored in the leaf.
+ * find the end of the chain without a search. Every page except the last is full. The length of the value is stored in the leaf.
  *
  * <p>Threading: one thread. Ownership: buffers are borrowed for the call.
  */
@@ -70,7 +70,7 @@ final class ValueChain {
         arena.writable(first).putInt(LAST_OFFSET, last, ORDER);
     }
 
-    /** Copies a part of a value, which must end within the value. Reads the pages from the given table. */
+    /** Copies a part of a value. The part must end within the value. Reads the pages from the given table. */
     static void copy(
             final PageTable table,
             final int first,

@@ -2,8 +2,8 @@
  * An ordered off-heap map from byte strings to byte strings, with a history of its contents.
  *
  * <p>The map is a B+tree of slotted pages ({@link io.balsa.kv.store.PageLayout}). Keys and small values are stored in the leaves. Larger
- * values are stored in separate chains of pages ({@link io.balsa.kv.store.ValueChain}). Each slot contains eight bytes of its key, after
- * the prefix that all keys of the page share. So a binary search rarely has to read the keys themselves.
+ * values are stored in separate chains of pages ({@link io.balsa.kv.store.ValueChain}). Each slot contains eight bytes of its key: the
+ * bytes that follow the prefix that all keys of the page share. So a binary search rarely has to read the keys themselves.
  *
  * <p>Pages refer to each other only by number, so a page can be copied or moved unchanged. A page that is less than half full is merged
  * with a neighbour. The merge happens only if the result fills at most three quarters of a page. Freed pages are reused before new memory
@@ -12,7 +12,7 @@
  * <pre>
  *   RevisionStore     the current records, and the history of changes
  *     RecordCursor    iterates over the records at any revision that is kept
- *     ChangeLog       the history: a queue of changes, each with the record before it
+ *     ChangeLog       the history: a queue of changes, each with the previous record of its key
  *     KeptHistory     discards ("forgets") old changes, and releases their memory in small steps
  *     StoreSnapshot, StoreLoader   write and read a snapshot of the whole store
  *   BPlusTree         a map without history: seek, put, append, remove

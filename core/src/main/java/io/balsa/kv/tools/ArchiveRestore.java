@@ -15,8 +15,8 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates a temporary backup for {@link ClusterRestore} from an archive of the key-value store. The backup has the state at a chosen
- * moment.
+ * Turns an archive of the key-value store into a temporary backup, which {@link ClusterRestore} then restores. The backup contains the
+ * state at a chosen moment.
  *
  * <p>Threading: one owner; blocks on the disk.
  */

@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
 /**
  * Main class of {@code scripts/backup}: backs up a cluster, and creates a new cluster from a backup or an archive.
  *
- * <p>Exit codes: 0 for success, if all data that was read is intact. 1 for damage or a failure. 2 for invalid arguments. 3 if the command
- * succeeded, but its output could not be written.
+ * <p>Exit codes: 0 if the command succeeded and all data that it read is intact. 1 for damage or a failure. 2 for invalid arguments. 3 if
+ * the command succeeded, but its output could not be written.
  */
 @Command(
         name = "backup",
@@ -154,7 +154,7 @@ public final class BackupProgram {
                             names = "--until",
                             paramLabel = "TIME",
                             converter = MomentOption.class,
-                            description = "Leave out later writes. " + MomentOption.FORM + "; default: now.")
+                            description = "Leave out writes after this time. " + MomentOption.FORM + "; default: now.")
                     final @Nullable Instant until,
             @Option(
                             names = "--until-index",
@@ -209,7 +209,7 @@ public final class BackupProgram {
 
     @Command(
             description = "Check a whole backup or archive, and describe it. For an archive, lists the times that"
-                    + " it covers; a gap between them counts as damage.")
+                    + " it covers; a gap in these times counts as damage.")
     int verify(@Parameters(paramLabel = "FILE|ARCHIVE", description = SOURCE) final Path source) {
         if (!Files.isDirectory(source)) {
             print("whole", ClusterRestore.verify(disk, requireFile(source), progress()));

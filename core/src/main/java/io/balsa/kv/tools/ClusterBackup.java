@@ -151,7 +151,7 @@ final class ClusterBackup {
             final StorageIdentity found = DirectoryInspector.identityOf(disk, directory);
             return found.clusterId() == status.clusterId() && found.nodeId() == status.nodeId();
         } catch (final StorageException e) {
-            // The ids in the directory cannot be read, so it belongs to another program or user.
+            // The ids in the directory cannot be read, so the directory belongs to another program or user.
             return false;
         }
     }

@@ -11,8 +11,8 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
- * The ports at which the nodes of a local cluster serve clients of etcd. They are in {@code FOLDER/etcd.properties}, by node id. Without
- * this file, the cluster serves only Balsa clients.
+ * The ports at which the nodes of a local cluster serve clients of etcd. The file {@code FOLDER/etcd.properties} maps each node id to its
+ * port. Without this file, the cluster serves only Balsa clients.
  */
 final class ClusterEtcd {
     /** Clients of etcd use this port by default. */
@@ -41,7 +41,7 @@ final class ClusterEtcd {
         }
     }
 
-    /** Returns the address of a node for clients of etcd, or an empty string if the node has no such address. */
+    /** Returns the address at which a node serves clients of etcd, or an empty string if the node has no such address. */
     static String address(final Path clusterFolder, final Member member) {
         try {
             final String port = exists(clusterFolder)

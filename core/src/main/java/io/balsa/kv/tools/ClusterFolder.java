@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The node processes in a folder: a whole cluster on this machine, or one node whose cluster is elsewhere.
+ * The node processes in a folder: a whole cluster on this machine, or one node of a cluster whose other nodes are elsewhere.
  *
  * <p>The nodes keep running after the current JVM has exited, unless {@link #close} is called.
  *

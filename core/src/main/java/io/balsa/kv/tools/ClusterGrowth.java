@@ -10,8 +10,8 @@ import java.util.List;
  * Adds a node to a cluster on this machine, while the cluster serves its clients.
  *
  * <p>The new node announces its address to the other nodes. Nodes with an older protocol version read addresses only from their settings.
- * If the cluster has a node with an older protocol version, all nodes are restarted, one at a time. After an interruption, a second call
- * starts from the beginning, with the same new node.
+ * If the cluster has a node with an older protocol version, all nodes are restarted, one at a time. If a call is interrupted, the next call
+ * starts from the beginning and adds the same new node.
  *
  * <p>Threading: one owner; blocks.
  */
@@ -30,7 +30,7 @@ final class ClusterGrowth {
         this.out = out;
     }
 
-    /** Adds a full node or a witness. Starts nodes of the cluster that are not running. */
+    /** Adds a full node or a witness. Also starts the cluster's nodes that are not running. */
     void grow(final ClusterProcesses before, final boolean isWitness) {
         before.start();
         final int leaderId = before.awaitLeader(startTimeout);
@@ -72,7 +72,7 @@ final class ClusterGrowth {
             members.join(nodeId);
             return true;
         } catch (final ClientException e) {
-            out.println("the nodes are restarted to learn the new address: reason=" + e.getMessage());
+            out.println("restarting the nodes so that they learn the new address: reason=" + e.getMessage());
             return false;
         }
     }

@@ -88,16 +88,16 @@ final class ClusterMembers {
     }
 
     /**
-     * Removes a node from the members. An unknown id is not an error, for two reasons. The user may repeat the command, and a learner
-     * without an address looks unknown.
+     * Removes a node from the members. An unknown id is not an error, for two reasons. The user may repeat the command, and the id of a
+     * learner without an address may appear to be unknown.
      */
     void remove(final int nodeId) {
         change(ClusterOperation.REMOVE, nodeId, "is not a member now");
     }
 
     /**
-     * Adds a running node, first as a learner, then as a voter when it has caught up. The node may take any time to catch up. It must catch
-     * up first, because a voter without the log could prevent the other members from committing entries.
+     * Adds a running node, first as a learner, then as a voter when it has caught up. This method waits for that without a time limit. The
+     * node must catch up first, because a voter without the log could prevent the other members from committing entries.
      *
      * @throws ClusterException when the node does not answer at any of the addresses
      */
@@ -114,7 +114,7 @@ final class ClusterMembers {
     /**
      * Adds a learner that is not running yet, and returns its settings.
      *
-     * @param nodeId id for the new node, 0 for any
+     * @param nodeId id for the new node; 0 to let the cluster choose one
      */
     Properties join(final int nodeId) {
         final Properties settings = ClusterChange.join(administrator(), nodeId);

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * The nodes of a cluster on this machine. Each node is a process, and listens on loopback.
  *
  * <pre>
- *   FOLDER/cluster.properties   cluster id, current and first members, id of the joining node, monitoring ports
+ *   FOLDER/cluster.properties   cluster id, current and initial members, id of the joining node, monitoring ports
  *   FOLDER/tls/                 see {@link TestAuthority}; missing if connections are plain
  *   FOLDER/etcd.properties      see {@link ClusterEtcd}; missing if the nodes do not serve clients of etcd
  *   FOLDER/node-1/              see {@link NodeProcess}
@@ -67,7 +67,7 @@ public final class ClusterProcesses extends ClusterFolder {
      *
      * @param size number of nodes, 1 to {@link #MAX_SIZE}
      * @param firstPort first port to try; each node gets two free ports
-     * @throws ClusterException when the folder holds a running cluster or one of another size, or cannot be written
+     * @throws ClusterException when the folder holds a running cluster or a cluster of another size, or when the folder cannot be written
      * @throws IllegalArgumentException for a size or a setting of the profile that is out of range
      */
     public static ClusterProcesses create(
@@ -155,7 +155,7 @@ public final class ClusterProcesses extends ClusterFolder {
             throw new ClusterException("a cluster on one machine has at most " + MAX_SIZE + " nodes: dir=" + folder()
                     + "; remove one first");
         }
-        // Skip ids whose folder exists. A removed node keeps its data directory, which a new node must not use.
+        // Skip ids that have a folder. A removed node keeps its data directory, which a new node must not use.
         int nodeId = leastId;
         while (Files.exists(nodeFolder(folder(), nodeId))) {
             nodeId++;
@@ -173,13 +173,13 @@ public final class ClusterProcesses extends ClusterFolder {
         return with(nodeId, members, monitoringPorts, profile());
     }
 
-    /** Turns on TLS for the next start, with certificates from a {@link TestAuthority}. No node may be running. */
+    /** Turns on TLS for the next start, with certificates from a {@link TestAuthority}. All nodes must be stopped. */
     public ClusterProcesses withTls() {
         ClusterTls.create(folder());
         return with(joiningId, members(), monitoringPorts, profile());
     }
 
-    /** Gives all nodes another profile from their next start on. */
+    /** Changes the profile of all nodes. Each node uses the new profile after its next start. */
     ClusterProcesses withProfile(final NodeProfile profile) {
         return with(joiningId, members(), monitoringPorts, profile);
     }

@@ -76,7 +76,7 @@ public final class ClusterProgram {
                 new TxnCommand(clients, out),
                 new WatchCommand(clients, out),
                 new HistoryCommand(clients, out),
-                // Options after the lock's name belong to the program that runs under the lock.
+                // Options after the lock's name belong to the program that runs while the lock is held.
                 new CommandLine(new LockCommand(clients, out)).setStopAtPositional(true),
                 new LeaseCommand(clients, out),
                 new UsersCommand(clients, out));
@@ -143,7 +143,7 @@ public final class ClusterProgram {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "Kill a node like a crash (kill -9).")
+    @Command(description = "Kill a node with kill -9, to simulate a crash.")
     int kill(@Parameters(paramLabel = "I", description = "The node.") final int nodeId) {
         final NodeProcess node = cluster().node(nodeId);
         final long pid = node.pid();
@@ -256,7 +256,7 @@ public final class ClusterProgram {
             description =
                     "Require that each write is stored in two zones, or lift this rule while a zone is unreachable.")
     int zones(
-            @Parameters(paramLabel = "require|lift", description = "To require it, each node needs the setting zone.")
+            @Parameters(paramLabel = "require|lift", description = "For require, each node must have the setting zone.")
                     final String verb,
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
                     final @Nullable String addresses) {
@@ -292,8 +292,8 @@ public final class ClusterProgram {
     }
 
     /**
-     * Locks the folder of an existing cluster. Read the cluster's description only after this call, because another command may change it
-     * until then.
+     * Locks the folder of an existing cluster. Read the cluster's description only after this call. Without the lock, another command may
+     * change the description.
      */
     private ClusterLock lock() {
         if (!ClusterFolder.existsIn(folder())) {

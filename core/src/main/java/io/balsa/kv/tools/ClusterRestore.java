@@ -30,11 +30,12 @@ final class ClusterRestore {
     /**
      * Creates the folder.
      *
-     * @param target the new folder; must be new or empty. It must not be a mount point, because a rename creates it
+     * @param target the new folder; must be new or empty. It must not be a mount point, because the temporary folder is renamed to this
+     *     path
      * @param clusterId id of the new cluster; must differ from the id in the backup
      * @param size number of nodes, 1 to {@link ClusterProcesses#MAX_SIZE}
      * @param firstPort first port to try
-     * @param progress receives the number of bytes after each read
+     * @param progress called after each read, with the number of bytes
      * @throws IllegalArgumentException when the cluster id or the size is invalid
      * @throws ClusterException when the backup is damaged, or the folder is not empty or cannot be written
      */
@@ -93,7 +94,7 @@ final class ClusterRestore {
     }
 
     /**
-     * Reads all of a backup.
+     * Reads the whole backup to check it.
      *
      * @throws ClusterException when the backup is damaged
      */

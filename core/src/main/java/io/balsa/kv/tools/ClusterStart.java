@@ -31,7 +31,7 @@ final class ClusterStart {
     }
 
     /**
-     * Starts all nodes. For a null argument, the cluster keeps its earlier value or gets a default.
+     * Starts all nodes. If an argument is null, the cluster keeps the value from its previous start, or gets a default.
      *
      * @param tls true to encrypt all connections
      * @param etcd true to serve clients of etcd

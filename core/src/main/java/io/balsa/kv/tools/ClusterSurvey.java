@@ -90,7 +90,7 @@ final class ClusterSurvey {
         return survey;
     }
 
-    /** Returns the nodes in the order of the given addresses, or sorted by id if the survey has found further members. */
+    /** Returns the nodes in the order of the given addresses. If the survey has found further members, returns all nodes sorted by id. */
     List<Node> nodes() {
         return nodes;
     }
@@ -111,7 +111,7 @@ final class ClusterSurvey {
         return otherMembers.get(nodeId);
     }
 
-    /** Returns the address of a member that does not answer, null for any other node. */
+    /** Returns the address of the given member if that member does not answer. Otherwise returns null. */
     @Nullable
     String silentAddressOf(final int nodeId) {
         return reports().stream().anyMatch(report -> report.nodeId() == nodeId) ? null : addressOfOther(nodeId);

@@ -73,7 +73,7 @@ record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots)
         return directory.hardStateDamage() != null ? directory.hardStateDamage() : gap();
     }
 
-    /** Returns a message if entries between the snapshot and the log are missing, or null. */
+    /** Returns a message if entries are missing between the snapshot and the log. Otherwise returns null. */
     private @Nullable String gap() {
         final long baseIndex = directory.log().baseIndex();
         return newestSnapshot().reaches(baseIndex)

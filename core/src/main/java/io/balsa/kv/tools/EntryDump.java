@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.agrona.DirectBuffer;
 
 /**
- * Prints the entries of a log, up to the first damaged one. Reads only the segments that contain the requested entries.
+ * Prints the entries of a log, and stops at the first damaged entry. Reads only the segments that contain the requested entries.
  *
  * <p>Threading: one owner.
  */

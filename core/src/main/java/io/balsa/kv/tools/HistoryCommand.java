@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code scripts/cluster history}: prints earlier values, and sets how many the store keeps. */
+/** {@code scripts/cluster history}: prints earlier values of keys, or sets how much history the store keeps. */
 @Command(
         name = "history",
         description =

@@ -83,7 +83,7 @@ final class JoinCommand implements Callable<Integer> {
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Any other setting; repeat the option for more.")
     private Map<String, String> further = new LinkedHashMap<>();
 
-    /** What the first member that answered has reported about the cluster. {@code address} is that member's address. */
+    /** Information about the cluster, from the first member that answered. {@code address} is the address of that member. */
     private record Seed(String address, long clusterId, Collection<String> otherMembers) {}
 
     JoinCommand(
@@ -119,7 +119,7 @@ final class JoinCommand implements Callable<Integer> {
         return CommandLine.ExitCode.OK;
     }
 
-    /** Rejects settings that differ from the stored ones, because a repeated command uses the stored settings. */
+    /** Rejects settings that differ from those stored by the first run of this command. A repeated run uses only the stored settings. */
     private void requireSameSettings(final JoinedNode joined) {
         final Properties given = givenSettings();
         if (nodeId != 0) {
@@ -249,11 +249,11 @@ final class JoinCommand implements Callable<Integer> {
                 problems.add(e.getMessage());
             }
         }
-        throw new ClusterException("no seed answers: " + String.join(", ", problems)
+        throw new ClusterException("no member answers: " + String.join(", ", problems)
                 + "; give the client port of a running member, and the settings for TLS if the cluster uses it");
     }
 
-    /** Returns the setting {@code advertise}, with free ports if the operator has given none. */
+    /** Returns the value for the setting {@code advertise}. Chooses free ports if the operator has given no ports. */
     private static String address(final @Nullable String given, final Seed seed) {
         if (given != null && given.matches(".*[^:]:\\d+(:\\d+)?")) {
             return given;
@@ -271,7 +271,8 @@ final class JoinCommand implements Callable<Integer> {
 
     /**
      * Returns the address of this machine. The address that the user gave for the cluster may be a tunnel or a port on this machine. So
-     * this method prefers the route to another member, whose address is valid in the whole cluster.
+     * this method prefers the local address from which this machine reaches another member. That member's address is valid in the whole
+     * cluster.
      */
     private static String ownHost(final Seed seed) {
         final String other = seed.otherMembers().stream().findFirst().orElse(seed.address());
@@ -345,7 +346,7 @@ final class JoinCommand implements Callable<Integer> {
         } catch (final IOException e) {
             throw new ClusterException(
                     "the new node could not be reached: advertise=" + advertised.address() + ", bind=" + bound.address()
-                            + ", cause=" + e + "; name an address of this machine that it can also reach itself",
+                            + ", cause=" + e + "; name an address of this machine that is reachable from here, too",
                     e);
         }
     }

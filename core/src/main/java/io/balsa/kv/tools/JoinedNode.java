@@ -57,7 +57,7 @@ final class JoinedNode extends ClusterFolder {
         }
     }
 
-    /** Writes the files of a new node. The settings contain everything except the data directory. */
+    /** Writes the files of a new node. {@code settings} must contain every setting except the data directory. */
     static JoinedNode create(final Path folder, final Properties settings, final List<String> jvmArguments)
             throws IOException {
         final int nodeId = Integer.parseInt(settings.getProperty("node.id"));
@@ -85,8 +85,8 @@ final class JoinedNode extends ClusterFolder {
     }
 
     /**
-     * Returns this node's own address if it is running, because the node knows the current members. Otherwise, returns the members from its
-     * settings, which may have moved or left.
+     * Returns this node's own address if it is running, because the node knows the current members. Otherwise, returns the addresses of the
+     * members in its settings. These members may have moved or left the cluster.
      */
     @Override
     public String clientAddresses() {

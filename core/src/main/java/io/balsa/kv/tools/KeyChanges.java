@@ -12,7 +12,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the changes of a key with their users, oldest change first.
+ * Prints each change of a key and the user who made it, oldest change first.
  *
  * <p>Threading: one owner.
  */
@@ -29,7 +29,7 @@ final class KeyChanges {
     }
 
     /**
-     * Prints the changes. Returns a note about what the log does not show, or null.
+     * Prints the changes. Returns a note about what the log does not show; null if there is nothing to note.
      *
      * @param replay applies a log to a state machine, and returns the index of the snapshot at which the replay began
      * @param setting name of the setting that decides how much of the log is kept
@@ -41,7 +41,7 @@ final class KeyChanges {
         if (baseIndex == 0) {
             return printed == 0 ? "no entry of the log has changed this key" : null;
         }
-        return "changes up to index " + baseIndex + " are only in a snapshot, without their users"
+        return "changes up to index " + baseIndex + " are only in a snapshot, which does not record who made them"
                 + (audit.indexInSnapshot() < 0 ? "" : ": last change of this key=" + audit.indexInSnapshot())
                 + "; to keep a longer log, increase " + setting;
     }

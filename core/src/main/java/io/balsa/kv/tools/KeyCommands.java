@@ -101,7 +101,7 @@ final class KeyCommands {
 
     @Command(
             name = "delete",
-            description = "Remove a key, or only if it is as expected: delete KEY EXPECTED, or delete KEY --version N.")
+            description = "Remove a key. To add a condition, write: delete KEY EXPECTED, or delete KEY --version N.")
     static final class Delete extends Write {
         @Parameters(index = "1", arity = "0..1", paramLabel = "EXPECTED", description = "The key must have this value.")
         private @Nullable String expected;

@@ -35,7 +35,7 @@ final class LeaseCommand implements Callable<Integer> {
     }
 
     @Command(description = "Create a lease, and print its id.")
-    int grant(@Parameters(paramLabel = "SECONDS", description = "Time until it ends.") final int seconds) {
+    int grant(@Parameters(paramLabel = "SECONDS", description = "Time until the lease ends.") final int seconds) {
         if (seconds < 1) {
             throw new IllegalArgumentException("not a time: " + seconds + "; use 1 second or more");
         }
@@ -43,7 +43,7 @@ final class LeaseCommand implements Callable<Integer> {
                 out.println(client.grantLease(Duration.ofSeconds(seconds)).id()));
     }
 
-    @Command(description = "Set the value of a key that is deleted when the lease ends.")
+    @Command(description = "Set the value of a key. The key is deleted when the lease ends.")
     int put(
             @Parameters(paramLabel = "ID") final long id,
             @Parameters(paramLabel = "KEY") final String key,

@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
 /**
  * Main class of {@code scripts/log}: inspects the data directory of a node, and repairs its log.
  *
- * <p>Exit codes: 0 for success, if all data that was read is intact. 1 for damage or a failure. 2 for invalid arguments. 3 if the command
- * succeeded, but its output could not be written.
+ * <p>Exit codes: 0 if the command succeeded and all data that it read is intact. 1 for damage or a failure. 2 for invalid arguments. 3 if
+ * the command succeeded, but its output could not be written.
  */
 @Command(
         name = "log",
@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "DIR is the data directory of one node. It contains node.id. Example: data/cluster/node-1/data.",
-            "dump and who also read an archive: the archive.dir of a node, or the folder of one node in it.",
+            "'dump' and 'who' also read an archive: the archive.dir of a node, or the folder of one node in it.",
             "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments, 3 success, but the output was lost"
         })
 public final class LogProgram {
@@ -55,7 +55,7 @@ public final class LogProgram {
     @Option(
             names = "--json",
             scope = ScopeType.INHERIT,
-            description = "Print a JSON object; dump and who print one per line.")
+            description = "Print a JSON object; the commands dump and who print one per line.")
     private boolean asJson;
 
     private LogProgram(final PrintStream out, final NanoClock clock) {
@@ -125,7 +125,7 @@ public final class LogProgram {
                     final long limit) {
         if (limit < 1 || fromIndex < 1 || toIndex < fromIndex) {
             throw new IllegalArgumentException("invalid range of entries: --from=" + fromIndex + ", --to=" + toIndex
-                    + ", --limit=" + limit + "; use at least 1 for each, and no --to below --from");
+                    + ", --limit=" + limit + "; use at least 1 for each; --to must not be below --from");
         }
         final EntryDump dump = new EntryDump(out, asJson, limit);
         final int exitCode = readLog(

@@ -38,7 +38,7 @@ final class LossList {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandEntryDecoder command = new CommandEntryDecoder();
 
-    /** The first of the entries that the recovered state does not contain. {@code entryCount} counts all of them. */
+    /** The entries that the recovered state does not contain, up to the limit. {@code entryCount} also counts those beyond the limit. */
     private final List<Entry> entries = new ArrayList<>();
 
     private long entryCount;

@@ -89,7 +89,8 @@ record NodeAnswers(long clusterId) {
                 return 0;
             }
             leaderId = report.leaderId();
-            // A leader in another folder or on another machine is not asked. Trust the local nodes that report it.
+            // Do not ask a leader that is in another folder or on another machine. Trust the local nodes that report
+            // this leader.
             final boolean isElsewhere =
                     nodes.stream().noneMatch(own -> own.member().nodeId() == report.leaderId());
             leads |= (report.role() == NodeRole.LEADER || isElsewhere) && report.appliedIndex() > 0;

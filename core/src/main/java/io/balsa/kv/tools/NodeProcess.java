@@ -123,7 +123,7 @@ public final class NodeProcess {
         start(false);
     }
 
-    /** @param isNew whether the node announces its address, because the running nodes do not know it */
+    /** @param isNew true if the running nodes do not know this node's address yet, so that it must announce the address */
     void start(final boolean isNew) {
         if (isRunning()) {
             throw new ClusterException("the node is already running: node=" + member.nodeId() + ", pid=" + pid());
@@ -150,7 +150,7 @@ public final class NodeProcess {
     }
 
     /**
-     * Kills the process like a crash (SIGKILL), and waits until it has ended.
+     * Kills the process with SIGKILL to simulate a crash, and waits until it has ended.
      *
      * @return whether it was running
      */
@@ -169,9 +169,9 @@ public final class NodeProcess {
     }
 
     /**
-     * Signals the process, and returns it; empty if it is not running.
+     * Sends a signal to the process, and returns the process; empty if it is not running.
      *
-     * @param request returns whether the system has accepted the signal
+     * @param request sends the signal, and returns whether the operating system has accepted it
      */
     private Optional<ProcessHandle> signal(final Predicate<ProcessHandle> request) {
         final Optional<ProcessHandle> process = running();
@@ -246,7 +246,7 @@ public final class NodeProcess {
         return NodeSetting.WITNESS.valueIn(ownSettings()) != 0;
     }
 
-    /** Makes the node of a new folder a witness. Its other settings are written later. */
+    /** Configures the node in a new folder as a witness. Its other settings are written later. */
     static void createWitness(final Path nodeFolder) {
         final Properties settings = new Properties();
         WitnessSettings.applyTo(settings);
@@ -266,7 +266,7 @@ public final class NodeProcess {
         }
     }
 
-    /** Returns the profile of the node: its settings without identity and addresses, and its JVM flags. */
+    /** Returns the profile of the node: its JVM flags and its settings. Identity and addresses are omitted. */
     NodeProfile profile() throws IOException {
         final Properties settings = PropertyFiles.load(settingsFile());
         NodeProfile.OWN_KEYS.forEach(settings::remove);

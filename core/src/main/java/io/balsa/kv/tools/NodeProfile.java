@@ -54,7 +54,7 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
      * Reads a profile.
      *
      * @param profiles the folder that contains all profiles
-     * @throws IllegalArgumentException when no profile has this name, or it contains an unknown setting or an invalid flag
+     * @throws IllegalArgumentException when no profile has this name, or the profile contains an unknown setting or an invalid flag
      * @throws ClusterException when the files cannot be read
      */
     public static NodeProfile load(final Path profiles, final String name) {
@@ -76,7 +76,7 @@ public record NodeProfile(List<String> jvmArguments, Properties nodeProperties) 
     }
 
     /**
-     * Returns all settings of a node with this profile, including defaults, except identity, addresses and data directory.
+     * Returns all settings of a node with this profile, including defaults. Omits identity, addresses and data directory.
      *
      * @throws IllegalArgumentException when a setting is out of range, or contradicts another one
      */

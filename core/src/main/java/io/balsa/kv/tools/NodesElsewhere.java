@@ -44,7 +44,8 @@ final class NodesElsewhere {
     }
 
     /**
-     * Checks that no node answers. Otherwise, the nodes of this folder could not use their addresses.
+     * Checks that no node answers at the cluster's addresses. If one answers, its address is in use, and a node of this folder cannot start
+     * there.
      *
      * @throws ClusterException if a node answers
      */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pid process id
  * @param bootedStart the boot id, and the start time of the process relative to the boot; null if the system does not report them
- * @param startEpochMs start by the system clock, in milliseconds since the epoch
+ * @param startEpochMs start time according to the system clock, in milliseconds since the epoch
  * @param folder folder of the node; empty for files written by older releases
  */
 record ProcessMark(long pid, @Nullable String bootedStart, long startEpochMs, String folder) {
@@ -32,8 +32,8 @@ record ProcessMark(long pid, @Nullable String bootedStart, long startEpochMs, St
     private static final Path PROCESSES = Path.of("/proc");
     private static final Path BOOT = PROCESSES.resolve("sys/kernel/random/boot_id");
     /**
-     * Field numbers in {@code stat}, see proc(5). Field 0 is the first field after the program's name, because the name may contain any
-     * character.
+     * Field numbers in {@code stat}, see proc(5). Counting starts at 0 after the program's name, because the name may contain any
+     * character, including spaces.
      */
     private static final int STATE_FIELD = 0;
 

@@ -26,7 +26,7 @@ final class RangeOption {
     @Option(names = "--end", paramLabel = "KEY", description = "Instead of a prefix: the keys before this one.")
     private @Nullable String end;
 
-    /** Returns whether the user has selected keys only by a prefix, or not at all. */
+    /** Returns true if the user has given only a prefix, or no selection of keys. */
     boolean isPrefix() {
         return !isExact && start == null && end == null;
     }

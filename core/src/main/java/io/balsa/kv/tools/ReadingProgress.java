@@ -7,7 +7,7 @@ import java.util.function.LongConsumer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Prints how many bytes were read, once a second, if reading takes longer than two seconds.
+ * If reading takes longer than two seconds, prints the number of bytes read so far, once a second.
  *
  * <p>Threading: one owner.
  */

@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints a key and its value as one line, even if they contain line ends. So a script can read each line as one record.
+ * Prints a key and its value as one line, even if they contain line breaks. So a script can read each line as one record.
  *
  * <p>Prints a line feed as {@code \n}, a carriage return as {@code \r}, and a tab in a key as {@code \t}. All other bytes stay as they are,
  * including backslashes, so that paths and JSON look as the user wrote them. For the exact bytes of a value, use {@code get}.

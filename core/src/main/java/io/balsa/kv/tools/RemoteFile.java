@@ -80,9 +80,9 @@ final class RemoteFile implements DiskFile {
             pieceOffset = position;
             return found;
         } catch (final ClientException e) {
-            // Do not throw an IOException: the caller would report a damaged file.
+            // Do not throw an IOException: the caller would wrongly report that the file is damaged.
             throw new ClusterException("the node's snapshot cannot be copied over the network: " + e.getMessage()
-                    + "; try again, or run this command on the node's machine, which also works with older releases");
+                    + "; try again, or run this command on the node's machine; that also works with older releases");
         }
     }
 

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** {@code scripts/cluster scan}: prints or counts the records of a range. */
 @Command(
         name = "scan",
-        description = "Print keys and values in key order, separated by a tab. Line ends in them are shown as \\n.")
+        description = "Print keys and values in key order, separated by a tab. A line break in them is shown as \\n.")
 final class ScanCommand implements Callable<Integer> {
     @Mixin
     private final ReaderOption store;

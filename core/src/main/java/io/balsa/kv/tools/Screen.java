@@ -13,7 +13,7 @@ interface Screen extends AutoCloseable {
     /** Shows the newest text. */
     void show(List<String> lines);
 
-    /** Waits until the user ends the display, at most for the given time. Returns whether the user has ended it. */
+    /** Waits until the user ends the display, or until the given time has passed. Returns whether the user has ended it. */
     boolean awaitEnd(Duration time) throws InterruptedException;
 
     @Override

@@ -134,8 +134,8 @@ public final class ServerProgram implements Callable<Integer> {
     }
 
     /**
-     * Stops the node and ends the process with exit code 0. Otherwise, a JVM that received a signal exits with 128 plus the number
-     * of the signal, which looks like a failure.
+     * Stops the node and ends the process with exit code 0. By default, a JVM that received a signal exits with 128 plus the number of the
+     * signal. That exit code would look like a failure.
      */
     private static void closeOnRequest(final RaftNode node, final KvGateways gateways, final AtomicBoolean asked) {
         asked.set(true);

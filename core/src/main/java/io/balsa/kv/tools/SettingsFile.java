@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * <p>A file may be UTF-8, with or without a byte order mark. It may also be UTF-16 with a byte order mark, as some shells and editors write
  * it. The line ends of all systems are accepted. All kinds of spaces around keys and values are ignored. Comments may contain bytes in
- * another encoding. In settings, such bytes are an error, because their meaning is unknown.
+ * another encoding. Outside comments, such bytes are an error, because their meaning is unknown.
  *
  * <p>Threading: stateless.
  */
@@ -30,7 +30,7 @@ public final class SettingsFile {
     private SettingsFile() {}
 
     /**
-     * Reads keys and values. If a key has two different values, the last one is used, and a warning is logged.
+     * Reads keys and values. If a key occurs twice with different values, the last one is used, and a warning is logged.
      *
      * @throws IllegalArgumentException when the file is malformed or has another encoding
      */

@@ -148,7 +148,7 @@ final class StatusTable {
                 : "Replace these nodes, because most others agree: nodes=" + wrong;
     }
 
-    /** Returns a note about nodes that are too old for the active command version, or that prevent the activation of a newer version. */
+    /** Returns a note about nodes whose release is too old for the active command version, or about nodes that block a newer version. */
     private List<String> versions() {
         final int inForce = highest(StatusReport::commandVersion);
         final int newest = highest(StatusReport::newestCommandVersion);

@@ -14,7 +14,7 @@ final class StoreClients {
     private final Function<@Nullable String, ClusterMembers> clusters;
     private final UserOption user;
 
-    /** @param clusters finds a cluster by the addresses of its nodes; null means the cluster on this machine */
+    /** @param clusters finds a cluster by the addresses of its nodes; for null addresses, it finds the cluster on this machine */
     StoreClients(final Function<@Nullable String, ClusterMembers> clusters, final UserOption user) {
         this.clusters = clusters;
         this.user = user;

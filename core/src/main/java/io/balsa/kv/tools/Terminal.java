@@ -10,11 +10,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows changing text on the whole screen of a terminal, and waits for the key q.
+ * Shows changing text on the whole screen of a terminal, until the user presses q.
  *
  * <p>The text appears on the terminal's alternate screen, so that the terminal shows its previous contents again when the display ends. The
- * program {@code stty} makes the terminal pass on each key at once, without waiting for Enter. If {@code stty} does not work, only Ctrl-C
- * ends the display.
+ * program {@code stty} makes the terminal pass on each keystroke at once, without waiting for Enter. If {@code stty} does not work, only
+ * Ctrl-C ends the display.
  *
  * <p>Threading: one owner.
  */
@@ -98,11 +98,11 @@ final class Terminal implements Screen {
                 quit.countDown();
             }
         } catch (final IOException e) {
-            // Standard input cannot be read, so the key q has no effect. Ctrl-C still works.
+            // Standard input cannot be read, so pressing q has no effect. Ctrl-C still works.
         }
     }
 
-    /** Calls {@code stty} for the terminal of this process. Returns its output, which is empty if it fails. */
+    /** Calls {@code stty} for the terminal of this process. Returns the output of {@code stty}; empty if the call fails. */
     private static String stty(final String arguments) {
         try {
             final Process process = new ProcessBuilder("/bin/sh", "-c", "stty " + arguments + " </dev/tty")

@@ -38,7 +38,7 @@ public final class TestAuthority {
     /**
      * Uses the authority in a folder, or creates it.
      *
-     * @throws ClusterException when the folder cannot be written, or this Java has no keytool
+     * @throws ClusterException when the folder cannot be written, or this Java installation has no keytool
      */
     public TestAuthority(final Path folder) {
         this.folder = folder;
@@ -58,18 +58,18 @@ public final class TestAuthority {
         }
     }
 
-    /** Issues the certificate of a node, unless it exists. Returns the settings of the node. */
+    /** Issues the certificate of a node, unless it exists. Returns the node's TLS settings. */
     public TlsConfig node(final TlsMode mode, final long clusterId, final int nodeId) {
         return issue(mode, "node-" + nodeId, "-ext", "san=uri:" + NodeCertificate.name(clusterId, nodeId));
     }
 
-    /** Issues the certificate of a client, unless it exists. Returns the settings of the client. */
+    /** Issues the certificate of a client, unless it exists. Returns the client's TLS settings. */
     public TlsConfig client(final TlsMode mode) {
         return issue(mode, "client");
     }
 
     /**
-     * Issues a certificate, unless it exists, and returns the settings of its owner.
+     * Issues a certificate, unless it exists, and returns the TLS settings that use this certificate.
      *
      * @param name name of the files, and common name in the certificate
      * @param options further options for {@code keytool -genkeypair}

@@ -44,7 +44,7 @@ final class TextTable {
      * Returns the lines, headings first. Omits columns until the lines fit.
      *
      * @param width maximum length of a line in characters; the lines are longer if the remaining columns are still too wide
-     * @param dispensable headings of the columns that may be omitted, in this order
+     * @param dispensable headings of the columns that may be omitted; the first one listed is omitted first
      */
     List<String> lines(final int width, final List<String> dispensable) {
         final int[] widths = new int[rows.get(0).size()];

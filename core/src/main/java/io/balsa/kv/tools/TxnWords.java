@@ -113,7 +113,7 @@ final class TxnWords {
     private byte[] key(final String verb) {
         final byte[] key = bytes(verb);
         if (key.length == 0) {
-            throw new IllegalArgumentException("the key is empty after: " + verb + "; use 1 byte or more");
+            throw new IllegalArgumentException("the key is empty in '" + verb + "'; use 1 byte or more");
         }
         return key;
     }
@@ -125,7 +125,7 @@ final class TxnWords {
     private String next(final String verb) {
         final String word = words.poll();
         if (word == null) {
-            throw new IllegalArgumentException("words are missing after: " + verb + "; see cluster txn --help");
+            throw new IllegalArgumentException("too few arguments for '" + verb + "'; see cluster txn --help");
         }
         return word;
     }

@@ -96,8 +96,8 @@ final class UsersCommand implements Callable<Integer> {
     }
 
     /**
-     * Checks that the roles exist. The store accepts unknown roles, which may be created later. But with a mistyped role, all requests of
-     * the user would be rejected.
+     * Checks that the roles exist. The store accepts unknown roles, which may be created later. But if the name of a role were mistyped,
+     * all requests of the user would be rejected.
      */
     private static void checkRoles(final KvRights rights, final List<String> roles) {
         for (final String role : roles) {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         name = "watch",
         description =
                 "Print changes as they happen, until you press Ctrl-C: revision, put or delete, key, value; separated"
-                        + " by tabs. Line ends in keys and values are shown as \\n.")
+                        + " by tabs. A line break in a key or value is shown as \\n.")
 final class WatchCommand implements Callable<Integer> {
     @Mixin
     private final StoreOption store;
@@ -58,8 +58,8 @@ final class WatchCommand implements Callable<Integer> {
         final KvRange range = keys.range();
         final Printer printer = new Printer(out, count == null ? Long.MAX_VALUE : count);
         try (KvClient client = store.connect()) {
-            // Check the user's rights with a read, which fails if they are missing. A watch would not fail: it would
-            // wait silently until the user gets the rights.
+            // Check the user's rights with a read, which fails if the user lacks the rights. A watch would not fail: it
+            // would wait silently until the user gets the rights.
             client.read(KvRead.of(range).countOnly());
             final KvWatch watch = since == null ? client.watch(range, printer) : client.watch(range, since, printer);
             final long intervalSeconds = progressSeconds == null ? Long.MAX_VALUE : progressSeconds;
@@ -69,7 +69,7 @@ final class WatchCommand implements Callable<Integer> {
         }
         if (printer.oldestRevision > 0) {
             throw new ClusterException("the store has forgotten changes: oldest revision=" + printer.oldestRevision
-                    + "; start there, or keep more history: cluster history --keep BYTES");
+                    + "; start at that revision, or keep more history: cluster history --keep BYTES");
         }
         return CommandLine.ExitCode.OK;
     }

@@ -6,8 +6,8 @@ import java.util.Properties;
 /** Derives the settings of a witness from those of a full node. */
 final class WitnessSettings {
     /**
-     * Matches the settings that need the store's data: those of the archive and of etcd. A witness has no data, and does not start with
-     * these settings.
+     * Matches the settings that need the store's data: those of the archive and of etcd. A witness has no data, and refuses to start if it
+     * has these settings.
      */
     private static final String NEED_DATA = "archive\\.dir|etcd\\..*";
 

@@ -18,7 +18,7 @@
  *   BackupProgram      scripts/backup
  *     ClusterBackup    asks a node for a snapshot and copies it
  *     ClusterRestore   creates the folder of a new cluster from a backup
- *     ArchiveRestore   creates a backup from a moment in an archive; ArchiveText describes an archive
+ *     ArchiveRestore   turns an archive into a backup of a chosen moment; ArchiveText describes an archive
  *     LossList         lists what a recovery after a disaster may lose
  *   CommandLines       what all programs share: options, errors and exit codes
  * </pre>
