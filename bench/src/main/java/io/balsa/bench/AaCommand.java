@@ -34,14 +34,14 @@ import picocli.CommandLine.Option;
                     + " are saved in results/aa.",
             "With --record, a third build that is 10%% slower runs too, with 140 forks of each build. A"
                     + " replay then shows how often ten-minute comparisons would have given the right verdict.",
-            "Exit codes: 0 done; 1 identical code REGRESSED; 3 the comparison is invalid; 64 wrong use."
+            "Exit codes: 0 done; 1 identical code REGRESSED; 3 the comparison is invalid; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
 final class AaCommand implements Callable<Integer> {
     /**
      * Number of blocks that {@code --record} measures. A block consists of one fork (benchmark JVM) of each build. With three benchmarks,
-     * 120 blocks are enough for two comparisons of ten minutes.
+     * 120 of these blocks are already enough for two comparisons of ten minutes.
      */
     private static final int RECORDED_BLOCKS = 140;
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
             "Runs the benchmarks of the commit path with the allocation profiler. This takes about six minutes. A"
                     + " benchmark that allocates runs again under async-profiler, which draws a flame graph of the"
                     + " allocations.",
-            "Exit codes: 0 nothing allocates; 1 something does; 3 it could not be measured; 64 wrong use."
+            "Exit codes: 0 nothing allocates; 1 something does; 3 it could not be measured; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

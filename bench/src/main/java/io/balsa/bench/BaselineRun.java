@@ -81,7 +81,8 @@ final class BaselineRun {
     }
 
     /**
-     * Prepares the comparison. If the baseline cannot be used, this method fails at once, before the run has spent minutes on measuring.
+     * Prepares the comparison. If the baseline cannot be used, this method fails at once, so that the run does not first
+     * measure for minutes.
      *
      * @param dataPlace an existing directory
      * @return the task to execute at the end of the run; the task returns an exit code

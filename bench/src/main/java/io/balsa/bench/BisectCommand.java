@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
             "Finds the commit between GOOD and BAD that made one benchmark slower. Each step compares a commit with"
                     + " GOOD. If several commits made it slower, this finds the one that caused most of BAD's slowdown.",
             "Exit codes: 1 found; 2 BAD is not clearly slower, or a step was inconclusive; 3 a step was invalid; 64"
-                    + " wrong use."
+                    + " usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

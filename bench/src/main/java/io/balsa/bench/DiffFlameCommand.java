@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
                     + " larger share there than A. Blue: a smaller share. Each profile counts as 100%%. Each branch is"
                     + " built once, and their JVMs take turns. These runs are never used for verdicts.",
             "Exit codes: 0 drawn; 3 no profiler exists for this system, the kernel forbids profiling, a branch does"
-                    + " not build, a benchmark failed, or there were no samples; 64 wrong use."
+                    + " not build, a benchmark failed, or there were no samples; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         description = {
             "Checks whether this machine is fit for measurements. Lists what makes its results inaccurate, and how to"
                     + " fix it.",
-            "Exit codes: 0 fit, even if noisy; 3 unfit; 64 wrong use."
+            "Exit codes: 0 fit, even if noisy; 3 unfit; 64 usage error."
         },
         mixinStandardHelpOptions = true)
 final class DoctorCommand implements Callable<Integer> {

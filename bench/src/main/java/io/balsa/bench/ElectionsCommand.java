@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
             "Simulates thousands of elections with the consensus core, as in figure 16 of the Raft paper. Compares the"
                     + " results with the published curves. Time is simulated, so the same seed gives the same results on"
                     + " every machine.",
-            "Exit codes: 0 done; 3 a file cannot be written; 64 wrong use."
+            "Exit codes: 0 done; 3 a file cannot be written; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

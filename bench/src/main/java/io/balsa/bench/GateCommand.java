@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
                     + " must match results/counters.txt (scripts/counters). 2: the commit path must not allocate (bench"
                     + " alloc). 3: no benchmark may be slower than on the target branch (bench ab).",
             "Exit codes (the worst result of the three steps counts): 0"
-                    + " pass; 1 something regressed; 2 inconclusive; 3" + " invalid; 64 wrong use."
+                    + " pass; 1 something regressed; 2 inconclusive; 3" + " invalid; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -84,8 +84,8 @@ final class GateCommand implements Callable<Integer> {
     }
 
     /**
-     * Counts the costs of a request. The counting code runs as a separate program, because it belongs to the library's tests and is not in
-     * this suite.
+     * Counts the costs of a request. The counting code runs as a separate program, because it belongs to the library's tests
+     * and is not in the jar of this suite.
      *
      * @return the exit code
      */

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
             "Shows the results of valid runs, baselines and comparisons for each commit, and which commits changed a"
                     + " figure. A commit is named as a cause only if a comparison measured it directly against another"
                     + " commit.",
-            "Exit codes: 0 shown; 3 results/history.ndjson is damaged; 64 wrong use."
+            "Exit codes: 0 shown; 3 results/history.ndjson is damaged; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Measures the disk and the loopback network several times. Prints how long this machine itself needs for a"
                     + " typical durable command.",
-            "Exit codes: 0 measured; 3 the disk or the loopback network cannot be measured; 64 wrong use."
+            "Exit codes: 0 measured; 3 the disk or the loopback network cannot be measured; 64 usage error."
         },
         mixinStandardHelpOptions = true)
 final class LimitCommand implements Callable<Integer> {

@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
                     + " including those where Balsa is slower.",
             "The first run builds the adapters and downloads the systems. Install etcd yourself: apt-get install"
                     + " etcd-server.",
-            "Exit codes: 0 measured; 3 fewer than two systems could be measured; 64 wrong use."
+            "Exit codes: 0 measured; 3 fewer than two systems could be measured; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -151,7 +151,7 @@ final class PeersCommand implements Callable<Integer> {
             names = "--failover",
             description =
                     "Measure failover only: kill the leader under a load of 1,000 commands/s, and measure the time"
-                            + " until the next command is answered. All systems then use an election timeout of 1 s.")
+                            + " from the kill until a new command is answered. Election timeout of all systems: 1 s.")
     private boolean failover;
 
     @Option(
@@ -160,7 +160,7 @@ final class PeersCommand implements Callable<Integer> {
             defaultValue = "0",
             description =
                     "Measure recovery only: write a log of this size, kill all nodes, start them again, and measure"
-                            + " the time until the next command is answered. All systems then use an election timeout of 1"
+                            + " the time from that start to the first answer. All systems use an election timeout of 1"
                             + " s.")
     private int recovery;
 

@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
                     + " latency objective, kills of the leader, and benchmarks.",
             "Exit codes: 0 measured; 1 an acknowledged command was lost or applied twice, or a benchmark allocates"
                     + " although it must not; 3 a part could not be measured, or a load FAILED, such as an open loop that"
-                    + " missed its rate; 64 wrong use. The report is always written, except after wrong use."
+                    + " missed its rate; 64 usage error. The report is always written, except after a usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -87,7 +87,7 @@ final class RunCommand implements Callable<Integer> {
                     "Also compare this build with a baseline: both builds run in turns, as in bench ab, with the same"
                             + " exit codes. Exit code 4 means that the baseline was measured on different hardware. If the"
                             + " baseline's build no longer exists and cannot be built again, its saved results are used."
-                            + " They show large changes only.")
+                            + " Such a comparison finds only large changes.")
     private @Nullable String baseline;
 
     @Option(
@@ -150,7 +150,7 @@ final class RunCommand implements Callable<Integer> {
         try {
             return ComparisonOutcome.worse(measured, baselineRun.call());
         } catch (final IOException e) {
-            // The run itself is complete. Do not throw, so that the exit code still includes its result.
+            // The run itself is complete. Do not throw, so that the exit code still reports the result of the run.
             System.err.println("cannot compare with or save a baseline: " + Main.reason(e));
             return ComparisonOutcome.worse(measured, Main.EXIT_INVALID);
         }
@@ -160,7 +160,8 @@ final class RunCommand implements Callable<Integer> {
      * Adds a valid run to the history and redraws the history page. The report is written last, because it links to that page.
      *
      * @param outcome outcome of the run, as an exit code
-     * @return the given outcome; if the history is damaged, the exit code for an invalid run, unless the given outcome is more serious
+     * @return the given outcome. If the history is damaged, the result is the more serious of that outcome and the exit code
+     *     for an invalid run
      */
     static int conclude(final Path home, final RunDirectory directory, final int outcome, final PrintStream out)
             throws IOException {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Prints the effective settings of the run and of the nodes before a run starts. The list includes the default values. */
+/** Before a run starts, prints the effective settings of the run and of the nodes. The list includes the default values. */
 final class SettingsText {
     private static final String INDENT = "    ";
     /** Key prefixes of the settings that only comparisons use. These settings are not printed. */

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
                     + " fixed rate, in turns with and without a snapshot. Prints how much the snapshot raises the 99.9th"
                     + " percentile of the latency.",
             "Exit codes: 0 measured; 3 a load failed, for example because it missed its rate, or no snapshot was"
-                    + " written; 64 wrong use."
+                    + " written; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -69,7 +69,7 @@ final class SnapshotCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "S",
             defaultValue = "25",
-            description = "Measured duration of each load. It must be longer than writing the snapshot takes;"
+            description = "Measured duration of each load. It must exceed the time to write the snapshot;"
                     + " see snapshot.write.bytes.per.second. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 

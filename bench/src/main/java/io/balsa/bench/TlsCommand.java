@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
             "Measures what TLS costs. Loads three clusters in turns: with plain connections, with TLS of the JDK, and"
                     + " with TLS of Conscrypt. Prints rate, processor time and allocation. This takes less than three"
                     + " minutes.",
-            "Exit codes: 0 measured; 3 a load failed; 64 wrong use."
+            "Exit codes: 0 measured; 3 a load failed; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

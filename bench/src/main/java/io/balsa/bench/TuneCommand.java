@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
                     + " Otherwise the original profile remains the best one. The search never changes sync.policy, which"
                     + " decides what an acknowledgement guarantees.",
             "Exit codes: 0 a better profile was written; 2 no better profile was found; 3 the search could not"
-                    + " measure; 64 wrong use."
+                    + " measure; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

@@ -24,14 +24,14 @@ public interface BenchCluster extends AutoCloseable {
     ClusterWatch watch();
 
     /**
-     * Returns the times that a node's commands have spent in each stage so far. The result is empty if the node records no times, or if its
-     * disk is on another machine.
+     * Returns how long a node's commands have spent in each stage so far. The result is empty if the node records no times,
+     * or if its disk is on another machine.
      *
      * @throws StorageException if the file with the times cannot be read
      */
     Optional<StageFile> stageTimes(int nodeId);
 
-    /** Stops the nodes that were started and deletes their data. */
+    /** Stops the nodes that this object has started, and deletes their data. */
     @Override
     void close();
 }

@@ -62,7 +62,7 @@ public final class ClusterWatch implements AutoCloseable {
     }
 
     /**
-     * Waits until all nodes answer and follow one leader, and the leader has applied an entry.
+     * Waits until all nodes answer, all report the same leader, and that leader has applied an entry.
      *
      * @return the answers of the nodes
      * @throws ClusterException if this takes longer than the timeout; the message says why and what to do

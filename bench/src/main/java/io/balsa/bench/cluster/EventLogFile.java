@@ -8,7 +8,7 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
 /**
- * Writes the log of nodes in this JVM to a file. Otherwise their messages would mix with the output of the run.
+ * Writes the log messages of the nodes in this JVM to a file. Otherwise these messages would mix with the output of the run.
  *
  * <p>Threading: any.
  */

@@ -20,7 +20,7 @@ import org.agrona.CloseHelper;
 /**
  * Three nodes in this JVM, with their data in a temporary directory. They use the loopback network, as separate processes would. But they
  * share the heap, the compiled code and the garbage collector with the load generator. Such a cluster is useful with a debugger or a
- * profiler. Its results cannot be compared with those of separate processes.
+ * profiler. The results of such a cluster cannot be compared with those of separate processes.
  */
 public final class InProcessCluster implements BenchCluster {
     private static final int SIZE = 3;

@@ -14,8 +14,8 @@ import java.util.Optional;
  * Stores the builds of baselines. The speed of a machine changes from day to day, so a comparison with saved results detects only large
  * changes. A saved build avoids this problem, because it can run in turns with the current build.
  *
- * <p>Only the machine that saved the baseline has its build. Other machines build the baseline's commit again, which is possible only if
- * the baseline was built without uncommitted changes.
+ * <p>The build of a baseline exists only on the machine that saved the baseline. Other machines build the baseline's commit
+ * again, which is possible only if the baseline was built without uncommitted changes.
  *
  * <pre>
  *   target/arms/baseline-NAME-TIME.jar     the saved build

@@ -18,8 +18,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Finds benchmarks whose code differs between the two arms (builds) of a comparison. Each arm runs the benchmark of its own commit. So a
- * change of the benchmark's own code can look like a change in Balsa.
+ * Finds benchmarks whose code differs between the two arms (builds) of a comparison. Each arm runs the benchmark code from
+ * its own commit. So a change of the benchmark's own code can look like a change in Balsa.
  *
  * <p>A benchmark's code consists of its class and all classes of the suite that it needs. The class files are compared byte by byte. So
  * even a new comment counts as a change if it shifts line numbers.
@@ -28,8 +28,8 @@ public final class BenchmarkEdits {
     private static final String BENCHMARKS = "io/balsa/bench/jmh/";
 
     /**
-     * Matches the names of the suite's classes in a class file. There, a name is plain text, followed by a character that cannot be part of
-     * a name.
+     * Matches the names of the suite's classes in a class file. In a class file, a name is plain text, followed by a
+     * character that cannot be part of a name.
      */
     private static final Pattern OWN_CLASS = Pattern.compile("io/balsa/bench/[\\w/$]+");
 

@@ -48,7 +48,7 @@ public final class Doctor {
     /**
      * Examines this machine.
      *
-     * @param data an existing directory on the disk that runs write to
+     * @param data an existing directory on the disk that holds the data of the runs
      * @param hiccupNs how long to check whether sleeping threads wake up late
      * @return the findings, in the order in which to show them
      * @throws IOException if the free space cannot be read or the disk fails

@@ -11,7 +11,7 @@ import java.util.List;
  * @param seed seed of all trials
  * @param tickMs length of a tick of the simulated clock
  * @param patienceMs time limit of a trial
- * @param curves the curves, the published ones first
+ * @param curves all curves; the published curves come first
  */
 public record ElectionRecord(
         int schemaVersion,

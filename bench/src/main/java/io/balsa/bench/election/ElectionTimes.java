@@ -18,7 +18,7 @@ public record ElectionTimes(
         String timeouts, int trials, int elected, @Nullable Double meanMs, List<@Nullable Double> percentilesMs) {
     private static final int PERCENT = 100;
 
-    /** Summarises trials. The value {@link ElectionTrial#NOBODY} means that a trial timed out. */
+    /** Summarises trials. In {@code ticks}, the value {@link ElectionTrial#NOBODY} means that a trial timed out. */
     static ElectionTimes of(final Timeouts timeouts, final long[] ticks) {
         final double[] timesMs = Arrays.stream(ticks)
                 .filter(time -> time != ElectionTrial.NOBODY)
@@ -36,7 +36,7 @@ public record ElectionTimes(
         return new ElectionTimes(timeouts.name(), ticks.length, timesMs.length, mean, percentiles);
     }
 
-    /** Rounds to the length of a tick, 0.1 ms. */
+    /** Rounds to the nearest 0.1 ms, which is the length of a tick. */
     private static double round(final double ms) {
         return Math.rint(ms * 10) / 10;
     }

@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * A consensus core with a simulated disk and a simulated network. Both have random delays. Its log contains only terms and no payloads,
- * because elections depend only on terms and indexes.
+ * A consensus core with a simulated disk and a simulated network. Both have random delays. The server's log contains only
+ * terms and no payloads, because elections depend only on terms and indexes.
  *
  * <p>Threading: one thread.
  */
@@ -73,7 +73,10 @@ final class SimulatedServer implements RaftOutput {
         return core.status().config().nodeId();
     }
 
-    /** Requests a simulated disk write. Only one write runs at a time. The next write covers all requests made meanwhile. */
+    /**
+     * Requests a simulated disk write. Only one write runs at a time. The next write covers all requests that arrived during
+     * the running write.
+     */
     private void write(final long sequence) {
         askedSequence = sequence;
         if (!writing) {

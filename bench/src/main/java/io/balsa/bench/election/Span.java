@@ -5,7 +5,7 @@ import java.util.SplittableRandom;
 /**
  * A random duration with a uniform distribution.
  *
- * @param leastMs shortest time, inclusive, from 0
+ * @param leastMs shortest time, inclusive; 0 or more
  * @param mostMs longest time, inclusive
  */
 public record Span(double leastMs, double mostMs) {

@@ -9,7 +9,7 @@ import java.util.List;
  * @param mostMs longest timeout; if it equals {@code leastMs}, timeouts are not random
  */
 public record Timeouts(int leastMs, int mostMs) {
-    /** The timeouts for the upper graph of the paper's figure, with increasing randomness. */
+    /** The timeouts for the upper graph of the paper's figure, ordered from the least to the most random. */
     public static final List<Timeouts> RANDOMNESS = List.of(
             new Timeouts(150, 150),
             new Timeouts(150, 151),

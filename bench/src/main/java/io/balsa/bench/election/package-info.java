@@ -11,9 +11,10 @@
  *   end              all other nodes know the new leader
  * </pre>
  *
- * <p>{@link io.balsa.bench.election.ElectionTrial} runs this sequence once in simulated time, with ticks of 0.1 ms. Messages and disk
- * writes take random times from {@link io.balsa.bench.election.Span}s. {@link io.balsa.bench.election.ElectionSweep} runs thousands of
- * trials. The same seed gives the same results on every machine.
+ * <p>{@link io.balsa.bench.election.ElectionTrial} runs this sequence once in simulated time, with ticks of 0.1 ms. Each
+ * message and each disk write lasts a random time, within the bounds of a {@link io.balsa.bench.election.Span}.
+ * {@link io.balsa.bench.election.ElectionSweep} runs thousands of trials. The same seed gives the same results on every
+ * machine.
  */
 @NullMarked
 package io.balsa.bench.election;

@@ -6,7 +6,8 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which commands were acknowledged. Also records the first acknowledgement of a command sent after a crash.
+ * Records which commands were acknowledged. Of the commands that are sent after a crash, also records when the first one is
+ * acknowledged.
  *
  * <p>Threading: see {@link CommandPort}. Any thread may call {@link #onCrash}. Read the results only after the load has ended.
  */
@@ -27,7 +28,10 @@ final class AckLedger implements CommandPort, CommandPort.AnswerHandler {
         this.clock = clock;
     }
 
-    /** Records a time at which the leader is already dead. Any command that is sent after this time must be answered by a new leader. */
+    /**
+     * Records that the leader is dead at the given time. Any command that is sent after that time must be answered by a new
+     * leader.
+     */
     void onCrash(final long nowNs) {
         crashNs = nowNs;
     }

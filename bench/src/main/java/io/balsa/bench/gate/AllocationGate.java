@@ -148,8 +148,8 @@ public final class AllocationGate {
     }
 
     /**
-     * Measures some benchmarks again with longer iterations. JMH runs a benchmark method with all its parameter values. Only the results
-     * for the parameter values of the suspects are returned.
+     * Measures some benchmarks again with longer iterations. JMH runs a benchmark method with all its parameter values. This
+     * method returns only the results whose parameter values match an element of {@code suspects}.
      */
     private List<MicroRecord> measureAgain(final List<MicroRecord> suspects, final int iterationMs) throws IOException {
         final String methods = suspects.stream()

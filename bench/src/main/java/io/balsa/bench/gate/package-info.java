@@ -1,8 +1,9 @@
 /**
  * The allocation gate: on every machine, the benchmarks of the commit path must allocate nothing.
  *
- * <p>This gate is one of three checks for allocation. In addition, tests in {@code core} measure each agent, and a cluster runs without a
- * garbage collector. For each benchmark that allocates, {@link io.balsa.bench.profiling} draws a flame graph of the allocations.
+ * <p>This gate is one of three checks for allocation. In addition, tests in {@code core} measure each agent, and one test
+ * runs a cluster without a garbage collector. For each benchmark that allocates, {@link io.balsa.bench.profiling} draws a
+ * flame graph of the allocations.
  */
 @NullMarked
 package io.balsa.bench.gate;

@@ -44,7 +44,8 @@ public final class HistoryRecorder {
 
     /**
      * Returns whether a run's figures are comparable with other runs on this machine. They are comparable only if the nodes were separate
-     * processes on this machine. Otherwise, the nodes may have run on different hardware, or shared a JVM with the load generator.
+     * processes on this machine. In any other run, the nodes may have run on different hardware, or shared a JVM with the
+     * load generator.
      */
     public static boolean takes(final RunRecord run) {
         return run.cluster().form() == ClusterForm.PROCESSES;

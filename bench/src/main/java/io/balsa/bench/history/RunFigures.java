@@ -34,7 +34,8 @@ public final class RunFigures {
     }
 
     /**
-     * Returns the figures, except for those of failed loads and those measured while the machine was disturbed by other work.
+     * Returns the figures of a run. It omits the figures of failed loads, and figures that were measured while other work
+     * disturbed the machine.
      *
      * @throws IOException if raw latencies cannot be read
      */

@@ -31,7 +31,7 @@ public class ApplyBenchmark {
     @Param({"16", "256", "4096", "65536"})
     public int replyBytes;
 
-    /** Number of commands committed together. The score is for all of them. */
+    /** Number of commands committed together. The score is the time for the whole batch. */
     @Param({"1", "16", "256"})
     public int batch;
 

@@ -21,7 +21,10 @@ final class BenchmarkWatch extends ForwardingFormat {
 
     private final JmhSuite.Listener listener;
     private final List<MicroRecord> measured = new ArrayList<>();
-    /** Errors of the benchmarks without a result, by name and parameters. The text is empty if no error was seen. */
+    /**
+     * The error of each benchmark that has no result. The key is the benchmark's name with its parameters. The text is empty
+     * if no error was seen.
+     */
     private final Map<String, String> reasons = new LinkedHashMap<>();
 
     private int begun;

@@ -18,9 +18,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Sends commands, or queries in each {@link ReadMode}, to three nodes that sync their logs to the disk of {@code -Djava.io.tmpdir}. The
- * client always keeps a fixed number of requests outstanding. {@link ReadModeBenchmark} measures the same requests without disk and
- * sockets.
+ * Sends requests to three nodes: either commands, or queries in one {@link ReadMode}. The nodes sync their logs to the disk
+ * of {@code -Djava.io.tmpdir}. The client always keeps a fixed number of requests outstanding. {@link ReadModeBenchmark}
+ * measures the same requests without disk and sockets.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

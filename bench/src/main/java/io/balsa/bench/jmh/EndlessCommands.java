@@ -10,8 +10,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * An endless log that is generated while it is read. It contains one entry that opens a session, and the commands of that session. It can
- * also contain time entries, which advance the clock by one millisecond before each command.
+ * An endless log that is generated while it is read. It contains one entry that opens a session, and the commands of that
+ * session. It can also contain a time entry before each command. That entry advances the clock by one millisecond.
  *
  * <p>Threading: one thread.
  */

@@ -14,7 +14,7 @@ public final class HarnessAllocation {
      * Highest number of bytes that JMH and its profiler allocate per iteration. About 6 KB were observed. The allowed allocation per
      * operation is this value divided by the number of operations in an iteration. So slow operations are allowed more bytes. An object has
      * at least 16 bytes. So an allocation of one object per operation is detected if an iteration has more than a thousand operations. Only
-     * benchmarks with the largest batches have fewer operations.
+     * benchmarks with the largest batches have fewer operations than that in an iteration.
      */
     private static final double HARNESS_BYTES = 16 << 10;
 

@@ -51,8 +51,8 @@ public class IdleGroupBenchmark {
     }
 
     /**
-     * Ticks one core many times. Then the group exchanges heartbeats, so that the leader stays leader and the follower never starts an
-     * election.
+     * Lets many ticks pass on one consensus core. Then the group exchanges heartbeats, so that the leader stays leader and
+     * the follower never starts an election.
      */
     private void tick(final Raft core) {
         for (int i = 0; i < TICKS; i++) {

@@ -34,7 +34,7 @@ final class InProcessGroup {
     /**
      * Like the constructor above, with other settings.
      *
-     * @param settings changes the settings of each member
+     * @param settings a function that changes the settings of each member
      */
     InProcessGroup(
             final int size,

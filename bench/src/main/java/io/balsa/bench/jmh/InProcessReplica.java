@@ -13,7 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The environment of one core in an {@link InProcessGroup}: a log in memory, and direct calls to the other cores.
  *
- * <p>The log is a ring of frames with a fixed length. New entries overwrite the oldest ones, which all members committed long ago.
+ * <p>The log is a ring of frames, which all have the same length. New entries overwrite the oldest ones, which all members
+ * committed long ago.
  */
 final class InProcessReplica implements RaftOutput {
     private static final int MAX_RING_ENTRIES = 1 << 12;

@@ -105,7 +105,7 @@ public final class JmhSuite {
      * The results of the benchmarks.
      *
      * @param measured the results, in the order in which the benchmarks ran
-     * @param failures one line for each benchmark that failed or whose JVM ended, with the reason
+     * @param failures one line with the reason for each benchmark that failed, or whose JVM ended too early
      */
     public record Outcome(List<MicroRecord> measured, List<String> failures) {}
 

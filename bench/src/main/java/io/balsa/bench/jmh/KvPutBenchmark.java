@@ -16,8 +16,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Cost of a put into the key-value store with its default settings. The benchmark runs without a snapshot, and with an open snapshot. With
- * an open snapshot, the first write to each page copies the page.
+ * Cost of a put into the key-value store with its default settings. The benchmark has two variants: without a snapshot, and
+ * with an open snapshot. With an open snapshot, the first write to each page copies the page.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

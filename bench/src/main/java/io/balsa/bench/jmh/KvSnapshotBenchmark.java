@@ -25,8 +25,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Duration of a snapshot of a key-value store, for several sizes. There are three benchmarks: reading the snapshot's tree, writing it to
- * the disk with checksums and a final sync, and loading it.
+ * Duration of a snapshot of a key-value store, for several sizes. There are three benchmarks: reading the snapshot's tree,
+ * writing the snapshot to the disk with checksums and a final sync, and loading the snapshot.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -24,8 +24,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Time to open a log, for several lengths of the log. Opening reads and checks the whole log. For comparison, a loop reads the same files
- * and computes a checksum for each entry. All data is in the page cache.
+ * Measures how long it takes to open a log, for several lengths of the log. Opening reads and checks the whole log. For
+ * comparison, a loop reads the same files and computes a checksum for each entry. All data is in the page cache.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

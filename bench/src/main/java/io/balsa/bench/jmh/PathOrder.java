@@ -51,7 +51,8 @@ public final class PathOrder {
     private PathOrder() {}
 
     /**
-     * Returns whether a benchmark is one of {@link #STEADY}. Others, such as an election or a recovery, may allocate.
+     * Returns whether a benchmark's name matches {@link #STEADY}. Other benchmarks, such as an election or a recovery, may
+     * allocate.
      *
      * @param benchmark class and method
      */

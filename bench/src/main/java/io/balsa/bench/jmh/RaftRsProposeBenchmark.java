@@ -11,9 +11,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Proposes entries to a leader without followers. {@link #leaderPropose} corresponds to raft-rs's {@code leader_propose}: the consensus
- * core handles the entry, and the entry's bytes are not copied. {@link #leaderCommit} also runs the next steps up to the commit, and copies
- * the bytes into a log.
+ * Proposes entries to a leader that has no followers. {@link #leaderPropose} corresponds to raft-rs's
+ * {@code leader_propose}: the consensus core handles the entry, and the entry's bytes are not copied. {@link #leaderCommit}
+ * also runs the next steps up to the commit, and copies the bytes into a log.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -10,10 +10,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Counterpart of raft-rs's {@code RawNode::ready}. That benchmark collects the pending work after the only member of a group has appended
- * and committed 100 entries. In Balsa, {@link io.balsa.consensus.Raft#drain} collects the work. The score also includes the earlier steps:
- * proposing the entries, the first drain, and the acknowledgement of the write. Balsa has no queue of messages, so this benchmark leaves
- * out the messages that raft-rs collects.
+ * Counterpart of raft-rs's {@code RawNode::ready}. The benchmark of raft-rs collects the pending work after the only member
+ * of a group has appended and committed 100 entries. In Balsa, {@link io.balsa.consensus.Raft#drain} collects the work. The
+ * score also includes the earlier steps: proposing the entries, the first drain, and the acknowledgement of the write. Balsa
+ * has no queue of messages, so this benchmark leaves out the messages that raft-rs collects.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -29,7 +29,7 @@ public class RaftRsReadyBenchmark {
         group = new InProcessGroup(1, 0, false);
     }
 
-    /** Proposes the entries and drains until they are committed. */
+    /** Proposes the entries and calls {@code drain} until they are committed. */
     @Benchmark
     public long ready() {
         return group.commit(ENTRIES);

@@ -46,7 +46,7 @@ public class ReadModeBenchmark {
     @Param({"3", "5"})
     public int size;
 
-    /** Requests in a batch. The score is for all of them. */
+    /** Requests in a batch. The score is for the whole batch. */
     @Param({"1", "256"})
     public int batch;
 

@@ -19,7 +19,10 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Passes commands through the ingress ring, and replies through the egress ring. One thread writes and reads in turns. */
+/**
+ * Passes commands through the ingress ring, and replies through the egress ring. The same thread alternates between writing
+ * and reading.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The client of one node, without a network. It sends the commands of one session, or queries, and counts the answers.
  *
- * <p>Threading: the thread that steps the node.
+ * <p>Threading: the thread that runs the node's duty cycles.
  */
 final class RingClient implements ClientPort {
     private static final long CONNECTION = 1;
@@ -73,13 +73,13 @@ final class RingClient implements ClientPort {
         return true;
     }
 
-    /** Sends a query that a majority must confirm, unless the ring is full. */
+    /** Sends a query unless the ring is full. A majority must confirm the query. */
     boolean offerQuery() {
         return ingress.offerQuery(CONNECTION, 1, entry, 0, payloadBytes);
     }
 
     /**
-     * Sends a query that the node may answer without asking other nodes, unless the ring is full. See
+     * Sends a query unless the ring is full. The node may answer the query without asking other nodes. See
      * {@link IngressRing#offerRelaxedQuery}.
      */
     boolean offerRelaxedQuery(final long maxAgeNs) {

@@ -20,8 +20,8 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Complete nodes that one thread runs in turns: rings, consensus, log, transport and state machine. Time is simulated, so a slow machine
- * never causes an election.
+ * A cluster whose nodes run in turns on one thread. Each node is complete, with rings, consensus, log, transport and state
+ * machine. Time is simulated, so a slow machine never causes an election.
  *
  * <p>Threading: one thread. After the first election, only snapshots allocate. The nodes need snapshots to limit the size of the log.
  */
@@ -117,7 +117,7 @@ final class SteppedCluster implements AutoCloseable {
     }
 
     /**
-     * Sends commands and runs the nodes until the last one is applied and answered.
+     * Sends commands and runs the nodes until the last command is applied and answered.
      *
      * @return number of answers so far
      */
@@ -126,7 +126,7 @@ final class SteppedCluster implements AutoCloseable {
     }
 
     /**
-     * Sends requests and runs the nodes until the last one is answered.
+     * Sends requests and runs the nodes until the last request is answered.
      *
      * @param offer sends a request, or returns false if the ring is full
      * @return number of answers so far

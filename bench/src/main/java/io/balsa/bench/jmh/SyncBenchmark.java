@@ -25,7 +25,7 @@ public class SyncBenchmark {
     @Param({"16", "1024", "65536"})
     public int payloadBytes;
 
-    /** Entries in a batch. The score is for all of them. */
+    /** Entries in a batch. The score is for the whole batch. */
     @Param({"1", "16", "256"})
     public int batch;
 

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 
 /**
- * Complete nodes in this process, which run on threads of their own, as in a service. A client reaches them through memory or through
- * sockets.
+ * A cluster of complete nodes in this process. The nodes run on threads of their own, as in a service. A client reaches them
+ * through memory or through sockets.
  *
  * <p>Threading: one owner.
  */
@@ -44,7 +44,7 @@ final class ThreadedCluster implements AutoCloseable {
     private final Member[] members;
 
     /**
-     * Starts the nodes. Snapshots limit the size of the log, if the state machine supports them.
+     * Starts the nodes. If the state machine supports snapshots, they limit the size of the log.
      *
      * @param folder folder for the data of the nodes; this cluster deletes it
      * @param size number of members

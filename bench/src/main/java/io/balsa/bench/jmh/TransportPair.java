@@ -33,7 +33,7 @@ final class TransportPair implements AutoCloseable {
     private static final int FOLLOWER = 2;
     private static final long CLUSTER_ID = 1;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
-    /** Placeholder for the follower's port. No node connects to it, because the follower opens the connection. */
+    /** Placeholder for the follower's port. No node connects to that port, because the follower opens the connection. */
     private static final int NO_PORT = 1;
 
     private final boolean selects;

@@ -13,9 +13,10 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Sends a batch of commands through a cluster of complete nodes on one thread. The time counts from the leader's ingress ring until all
- * commands are applied and answered. The score includes every stage of a write, except the sockets. So every additional copy, sync or sleep
- * changes the score. {@link TransportBenchmark} measures the sockets between nodes.
+ * Sends a batch of commands through a cluster of complete nodes on one thread. The time starts when the commands are written
+ * to the leader's ingress ring, and ends when all are applied and answered. The score includes every stage of a write,
+ * except the sockets. So every additional copy, sync or sleep changes the score. {@link TransportBenchmark} measures the
+ * sockets between nodes.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -29,13 +30,13 @@ public class WholeClusterBenchmark {
     @Param({"16", "256", "4096", "65536"})
     public int payloadBytes;
 
-    /** Commands in a batch. The score is for all of them. */
+    /** Commands in a batch. The score is for the whole batch. */
     @Param({"1", "16", "256"})
     public int batch;
 
     /**
-     * Length of a warm-up that runs in addition to JMH's warm-up iterations. Complete nodes run a lot of code, and compiling that code
-     * takes longer than those iterations last in a comparison of two builds.
+     * Length of a warm-up that runs in addition to JMH's warm-up iterations. Complete nodes run a lot of code. In a
+     * comparison of two builds, JMH's warm-up is too short to compile all of that code.
      */
     private static final long WARM_UP_NS = TimeUnit.MILLISECONDS.toNanos(500);
 

@@ -50,8 +50,8 @@
  *   RawNode::ready           RaftRsReadyBenchmark.ready
  * </pre>
  *
- * <p>Payloads have 16 bytes to 64 KiB, and clusters have one to seven members. The profile {@code full} measures all combinations. The
- * other profiles limit each parameter to one or two values, with {@code jmh.parameters}.
+ * <p>Payloads have 16 bytes to 64 KiB, and clusters have one to seven members. The profile {@code full} measures all
+ * combinations. The other profiles use {@code jmh.parameters} to limit each parameter to one or two values.
  *
  * <p>All benchmarks run with the allocation profiler. The profiler's metric {@code gc.alloc.rate.norm} checks the project's claim that the
  * commit path allocates nothing. The value is never exactly zero, because it includes the profiler's own objects. Less than 0.01 B/op means

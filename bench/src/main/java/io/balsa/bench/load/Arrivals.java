@@ -1,7 +1,8 @@
 package io.balsa.bench.load;
 
 /**
- * The schedule of an open loop: a rate, and the gaps between commands. The gaps are either equal, or random as with independent users.
+ * The schedule of an open loop: a rate, and the gaps between commands. The gaps are either equal or random. Random gaps
+ * imitate independent users.
  *
  * <p>Each call of {@link #times} returns the same sequence of times. So the sending thread and the thread that wakes it each have their own
  * copy, and share no state.

@@ -6,8 +6,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Encodes commands of one size for the key-value store. The commands are either puts to a fixed set of keys, or appends with a new key for
- * each command.
+ * Encodes commands of one size for the key-value store. They are either put commands for a fixed set of keys, or append
+ * commands that each have a new key.
  *
  * <p>A key is a prefix and ten digits. The bytes are prepared once. For each command, only the digits and the first bytes of the value
  * change. Threading: one thread. Ownership: the buffer is borrowed until the next {@link #encode}.
@@ -44,7 +44,7 @@ public final class KvCommands {
     }
 
     /**
-     * Creates puts that cycle through a set of keys.
+     * Creates put commands that cycle through a set of keys.
      *
      * @param commandBytes size of each command, header and key included
      * @param keys number of different keys, at least 1
@@ -53,7 +53,10 @@ public final class KvCommands {
         return new KvCommands(KvRequestLayout.PUT, prefix, commandBytes, keys);
     }
 
-    /** Creates appends that each have their own key. A command that is applied twice then leaves a value of twice the length. */
+    /**
+     * Creates append commands that each have their own key. A command that is applied twice then leaves a value of twice the
+     * length.
+     */
     public static KvCommands uniqueAppends(final String prefix, final int commandBytes) {
         return new KvCommands(KvRequestLayout.APPEND, prefix, commandBytes, Integer.MAX_VALUE);
     }

@@ -7,8 +7,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A preallocated file with the length of a log segment. The minimal loop, with which the log is compared, writes this file repeatedly from
- * start to end. Threading: one owner.
+ * A preallocated file with the length of a log segment. The log is compared with a minimal loop, which writes this file
+ * repeatedly from start to end. Threading: one owner.
  */
 final class BareFile implements AutoCloseable {
     private static final int FILE_BYTES = LogConfig.DEFAULT_SEGMENT_BYTES;

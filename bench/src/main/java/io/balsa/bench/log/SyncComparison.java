@@ -9,14 +9,15 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Measures how much time the log adds to a sync. Also measures which share of the disk's speed the log reaches when many writers wait. The
- * log is compared with a minimal loop of {@code pwrite} and {@code fdatasync} on a preallocated file on the same disk.
+ * Measures how much time the log adds to a sync. Also measures which share of the disk's speed the log reaches when many
+ * writers wait for their syncs. The log is compared with a minimal loop of {@code pwrite} and {@code fdatasync} on a
+ * preallocated file on the same disk.
  *
  * <p>The log and the loop take turns. With many writers, each turn of the log fills one segment. So each turn includes one switch to a new
  * segment, and the preallocation of one segment file. The time counts from the end of the first sync to the end of the last sync. The
- * minimal loop then repeats these syncs, each with the same number of bytes. Writers run in one of two patterns. In the overlapping
- * pattern, half of the writers append while the other half wait for their sync. In the simultaneous pattern, all writers append after each
- * sync, and the disk is idle meanwhile.
+ * minimal loop then repeats these syncs, and writes as many bytes for each sync as the log did. Writers run in one of two
+ * patterns. In the overlapping pattern, half of the writers append while the other half wait for their sync. In the
+ * simultaneous pattern, all writers append after each sync, and the disk is idle meanwhile.
  */
 public final class SyncComparison {
     private static final int ROUNDS = 20;
@@ -122,7 +123,10 @@ public final class SyncComparison {
         tell(setting + WRITERS + " writers " + way + ", " + kibPerSync + " KB per sync", "ns/KB", turns);
     }
 
-    /** Repeats the log's syncs on the plain file, each with the same number of bytes. Returns nanoseconds per KiB. */
+    /**
+     * Repeats the log's syncs on the plain file. Each sync covers as many bytes as it did in the log. Returns nanoseconds
+     * per KiB.
+     */
     private double syncAsMuch(final BareFile bare, final WaitingWriters writers, final int syncs) throws IOException {
         final long startNs = System.nanoTime();
         for (int sync = 1; sync < syncs; sync++) {

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A temporary directory below {@code java.io.tmpdir}, so that this property selects the disk to measure. The owner deletes the directory.
- * If the JVM is interrupted, a shutdown hook deletes it.
+ * A temporary directory below {@code java.io.tmpdir}. That property therefore selects the disk to measure. The owner deletes
+ * the directory. If the JVM is interrupted, a shutdown hook deletes it.
  *
  * <p>Threading: one owner.
  */
@@ -65,7 +65,7 @@ public final class TemporaryFolder implements AutoCloseable {
             try {
                 FileTree.delete(path);
             } catch (final IOException e) {
-                // A file was added or deleted at the same time. Try again.
+                // Another thread added or deleted a file during this attempt. Try again.
                 continue;
             }
         }

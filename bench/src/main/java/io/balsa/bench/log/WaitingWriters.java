@@ -82,7 +82,7 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Runs the writers until {@code syncCount} syncs have ended. Returns when no writer is waiting any more.
+     * Runs the writers until {@code syncCount} syncs have ended. The method ends when no writer is waiting any more.
      *
      * @param first number of writers in the first group. This is also the highest number of writers that append at once. The first sync
      *     covers their entries. The other writers append during that sync, and the second sync covers their entries. The groups then take
@@ -115,7 +115,7 @@ final class WaitingWriters implements AutoCloseable {
 
     /**
      * Waits until a sync thread has started to sync the entries of the waiting writers. Only then do the other writers, whose entries have
-     * just become durable, append again. A node has the same order.
+     * just become durable, append again. In a node, these steps happen in the same order.
      */
     private void letNextSyncBegin() {
         while (agent.isDue()) {
@@ -142,8 +142,9 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Returns the number of entries that a given sync of the last {@link #write} made durable. The result is 0 if a later sync finished
-     * first and so covered these entries. Syncs count from 0, and the argument must be at least 1.
+     * Returns the number of entries that a given sync of the last {@link #write} made durable. The result is 0 if a later
+     * sync finished first, because that later sync then covered the entries. Syncs count from 0, and the argument must be at
+     * least 1.
      */
     int entriesOf(final int sync) {
         return (int) (lastIndexes[sync] - lastIndexes[sync - 1]);

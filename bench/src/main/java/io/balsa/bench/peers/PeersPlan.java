@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * The plan of a comparison with other systems.
  *
- * @param systems names of the systems on the command line, Balsa first
+ * @param systems names of the systems, spelled as on the command line; Balsa is the first
  * @param durable whether every node syncs a command to its disk before it acknowledges the command; if false, all data is in memory
  * @param nodes number of nodes in each cluster
  * @param clients number of clients that share each load; each has its own connection
@@ -41,7 +41,7 @@ public record PeersPlan(
     /** Approximate speed at which a system fills a key-value store. */
     private static final double KEYS_PER_SECOND = 50_000;
 
-    /** Returns the system name of Balsa in this run. */
+    /** Returns the name under which Balsa takes part in this run. */
     public String balsa() {
         return systems.get(0);
     }

@@ -56,7 +56,7 @@ public record PeersRecord(
     /** A system without results, and the reason. */
     public record Missing(String system, String reason) {}
 
-    /** Returns the missing systems, and those that failed in every round. */
+    /** Returns the systems that could not be built, and those that failed in every round. */
     public List<Missing> withoutFigures() {
         final List<Missing> all = new ArrayList<>(missing);
         for (final String system : plan.systems()) {

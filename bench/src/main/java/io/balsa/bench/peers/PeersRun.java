@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs every system once in each round. A system that cannot be built is reported and left out. A system that fails runs again in the next
- * round.
+ * Runs every system once in each round. A system that cannot be built is reported and left out. If a system fails in one
+ * round, it still runs in the next round.
  *
  * <p>Threading: one thread. Ctrl-C ends the trial, kills its nodes and deletes their data.
  */

@@ -2,8 +2,9 @@ package io.balsa.bench.probe;
 
 /**
  * The time of a typical durable command on this machine, if the software itself took no time. This time is a round trip from the client to
- * the leader, plus the second fastest of three syncs. The second fastest sync counts because a commit waits for two disks out of three. A
- * follower's sync starts half a round trip later than the leader's, and its result needs another half round trip to reach the leader.
+ * the leader, plus the second fastest of three syncs. The second fastest sync decides the time, because a commit waits for
+ * two disks out of three. A follower's sync starts half a round trip later than the leader's, and its result needs another
+ * half round trip to reach the leader.
  *
  * <p>This time is called the limit. It is computed from medians, and from round trips between threads that sleep until a message arrives.
  * So the limit is a typical time, and not a strict lower bound. A single command can be faster if its syncs were faster than the median, or
@@ -23,8 +24,8 @@ public record CommitLimit(long ownDiskNs, long sharedDiskNs) {
      *     {@link SharedSyncProbe#quorumLatencies}
      */
     public static CommitLimit of(final long roundTripNs, final long syncNs, final long sharedQuorumNs) {
-        // With separate disks, the leader's sync finishes first. The commit then waits for a follower, which takes a
-        // round trip plus a sync. The other round trip is the client's.
+        // With separate disks, the leader's sync finishes first. The commit then waits for a follower. That wait takes
+        // a round trip plus a sync. The other round trip is the client's.
         return new CommitLimit(roundTripNs + roundTripNs + syncNs, roundTripNs + sharedQuorumNs);
     }
 }

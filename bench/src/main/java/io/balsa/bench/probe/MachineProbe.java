@@ -11,7 +11,7 @@ import org.HdrHistogram.Histogram;
  * probe nearest in time.
  *
  * @param name name of the probe
- * @param atSeconds time of the probe, since the start of the run
+ * @param atSeconds time of the probe, counted from the start of the run
  * @param sync latency of a sync without other writers on the disk
  * @param sharedSync latencies of three syncs that start at the same moment
  * @param roundTrip latency of a blocking round trip over loopback TCP

@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A reading of Linux's counters of processor time. The difference between two readings shows how much time the machine did not get. Either
- * the host gave that time to other virtual machines (steal time), or a container had used up its quota.
+ * A reading of Linux's counters of processor time. The difference between two readings shows how much processor time was
+ * withheld from the machine. Either the host gave that time to other virtual machines (steal time), or a container had used
+ * up its quota.
  *
  * @param busy time in which processors were busy, in the kernel's clock ticks
  * @param stolen time that the host of a virtual machine gave to others, in ticks

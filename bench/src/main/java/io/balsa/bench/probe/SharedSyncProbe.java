@@ -76,8 +76,9 @@ public final class SharedSyncProbe {
     }
 
     /**
-     * Returns the distribution of the time that a commit takes after the leader has received the command. Each round has three times: the
-     * leader's own sync, and for each follower a round trip plus its sync. The commit takes the second shortest of these times.
+     * Returns the distribution of the time that a commit takes after the leader has received the command. Each round gives
+     * three durations: the leader's own sync, and for each follower a round trip plus its sync. The commit takes the second
+     * shortest of these durations.
      *
      * @param peerRoundTripNs round trip between the leader and a follower
      */

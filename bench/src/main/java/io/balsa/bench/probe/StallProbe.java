@@ -42,7 +42,7 @@ public final class StallProbe {
     /**
      * Keeps all cores and the disk busy for a given time.
      *
-     * @param directory a directory on the disk that runs write to
+     * @param directory a directory on the disk that holds the data of the runs
      * @throws IOException if the disk fails
      * @throws InterruptedException if the calling thread is interrupted
      */

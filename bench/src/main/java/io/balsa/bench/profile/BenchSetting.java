@@ -11,13 +11,13 @@ import java.util.regex.PatternSyntaxException;
 
 /** The keys of {@code bench.properties}, with their meanings, defaults and allowed values. */
 public enum BenchSetting {
-    /** Length of one measurement of the disk and the loopback network. A run makes several. */
+    /** Length of one measurement of the disk and the loopback network. A run makes several such measurements. */
     PROBE_SECONDS("probe.seconds", Kind.SECONDS, "1.5"),
     /** How long the idle machine is checked for late wake-ups of threads. */
     HICCUP_SECONDS("hiccup.seconds", Kind.SECONDS, "3"),
     /**
-     * Length of the warm-up before the first measurement. The warm-up uses the highest number of outstanding commands of all loads, so that
-     * the hot code gets compiled.
+     * Length of the warm-up before the first measurement. The warm-up keeps as many commands outstanding as the largest
+     * closed loop, so that the hot code gets compiled.
      */
     WARMUP_SECONDS("warmup.seconds", Kind.SECONDS, "12"),
     /** Bytes of each command, key and headers included. */
@@ -28,15 +28,15 @@ public enum BenchSetting {
     INTERVAL_MS("interval.ms", Kind.COUNT, "250"),
     /** Numbers of outstanding commands. The run measures one closed loop for each number. */
     CLOSED_OUTSTANDING("closed.outstanding", Kind.COUNTS, "1,16,256"),
-    /** Unmeasured part of each closed loop. */
+    /** Length of the warm-up of each closed loop. */
     CLOSED_WARMUP_SECONDS("closed.warmup.seconds", Kind.SECONDS, "2"),
-    /** Measured part of each closed loop. */
+    /** Length of the measured part of each closed loop. */
     CLOSED_SECONDS("closed.seconds", Kind.SECONDS, "8"),
     /** Rates per second. The run measures one open loop for each rate. */
     OPEN_RATES("open.rates", Kind.COUNTS, "1000,5000,10000,25000,50000"),
-    /** Unmeasured part of each open loop. */
+    /** Length of the warm-up of each open loop. */
     OPEN_WARMUP_SECONDS("open.warmup.seconds", Kind.SECONDS, "1"),
-    /** Measured part of each open loop. */
+    /** Length of the measured part of each open loop. */
     OPEN_SECONDS("open.seconds", Kind.SECONDS, "8"),
     /**
      * How often the leader records the time that a command spends in each stage. For example, 4 means every fourth command. 0 turns
@@ -65,7 +65,7 @@ public enum BenchSetting {
     CLUSTER_FORM("cluster.form", Kind.FORM, "processes"),
     /** How many times the leader is killed; 0 for never. */
     FAILOVER_KILLS("failover.kills", Kind.NUMBER, "2"),
-    /** Load while the leader is killed, in commands per second. */
+    /** Rate of the load during which the leader is killed, in commands per second. */
     FAILOVER_RATE("failover.rate", Kind.COUNT, "1000"),
     /** Length of the load before the kill. */
     FAILOVER_BEFORE_SECONDS("failover.before.seconds", Kind.SECONDS, "2"),

@@ -62,8 +62,8 @@ public final class ProfileCatalog {
     }
 
     /**
-     * Checks that no load has more outstanding commands than a node accepts from one client. The extra commands would wait, so the run
-     * would really measure a smaller load than requested.
+     * Checks that no load has more outstanding commands than a node accepts from one client. Commands above that limit would
+     * wait, so the run would really measure a smaller load than requested.
      */
     private static void checkWindow(final Profile profile) throws ProfileException {
         final String key = NodeSetting.SESSION_WINDOW.key();
@@ -73,7 +73,7 @@ public final class ProfileCatalog {
             if (outstanding > window) {
                 throw new ProfileException("more outstanding commands than a client may have: "
                         + BenchSetting.CLOSED_OUTSTANDING.key() + "=" + outstanding + ", " + key + "=" + window
-                        + "; raise it in node.properties");
+                        + "; raise this limit in node.properties");
             }
         }
     }

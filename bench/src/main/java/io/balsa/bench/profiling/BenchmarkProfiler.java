@@ -22,8 +22,8 @@ public final class BenchmarkProfiler {
     private static final double MS_PER_SECOND = 1e3;
 
     /**
-     * Part of the name of the class that JMH generates to call a benchmark. The frames that call this class are the same for all
-     * benchmarks, so they are removed from the stacks.
+     * Part of the name of the class that JMH generates to call a benchmark. The stack frames that call the generated class
+     * are the same for all benchmarks, so they are removed from the stacks.
      */
     private static final String HARNESS = "_jmhTest.";
 

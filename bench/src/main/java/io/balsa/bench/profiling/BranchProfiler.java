@@ -62,8 +62,8 @@ public final class BranchProfiler {
         final Stacks stacksA = new Stacks();
         final Stacks stacksB = new Stacks();
         for (int fork = 0; fork < forks; fork++) {
-            // Take turns, and let each arm go first equally often. So a change in the machine's speed affects both arms
-            // equally.
+            // The arms take turns, and the arm that runs first alternates. So a change in the machine's speed affects
+            // both arms equally.
             final boolean isFirstA = fork % 2 == 0;
             (isFirstA ? stacksA : stacksB).addAll(profiler.profile(isFirstA ? armA : armB, plan, event));
             (isFirstA ? stacksB : stacksA).addAll(profiler.profile(isFirstA ? armB : armA, plan, event));

@@ -15,7 +15,7 @@ import java.util.Map;
  * Draws the difference of two profiles as one flame graph. A frame is red if it has a larger share of the samples in profile B than in
  * profile A. It is blue if it has a smaller share in B.
  *
- * <p>The width of a frame is the mean of both shares, so frames that only one profile has are visible too.
+ * <p>The width of a frame is the mean of both shares, so a frame is visible even if it occurs in only one profile.
  */
 public final class DiffPage {
     private static final int MOST_CHANGES = 15;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Draws flame graphs of nodes under load, for the whole time or only for the slowest commits. */
+/** Draws flame graphs of nodes under load. A graph covers either the whole load, or only the times of the slowest commits. */
 public final class LoadFlames {
     private static final double NS_PER_MS = 1e6;
     private static final double NS_PER_SECOND = 1e9;
@@ -35,7 +35,7 @@ public final class LoadFlames {
 
     /**
      * Draws the samples of a node. For the slowest commits, there are two pages. One page is their flame graph. The other page shows how
-     * that graph differs from the graph of the whole time.
+     * that graph differs from the graph of the whole load.
      *
      * @throws NoSamplesException if there are no samples
      * @throws IOException if a file cannot be read or written

@@ -11,8 +11,8 @@ public enum ProfileEvent {
     /** Processor time. */
     CPU("every 1 ms on a processor", "samples", List.of("interval=1000000")),
     /**
-     * Wall-clock time, including waits. The profiler is told not to combine equal samples. Finding the samples of slow commits needs a time
-     * stamp for each sample.
+     * Wall-clock time, including waits. The profiler is told not to combine equal samples. Each sample needs its own time
+     * stamp, so that the samples of slow commits can be found.
      */
     WALL("at most every 1 ms of each thread", "samples", List.of("interval=1000000", "nobatch")),
     /** Allocated bytes on the heap. */
@@ -68,7 +68,7 @@ public enum ProfileEvent {
         return String.join(",", options) + ",clock=monotonic";
     }
 
-    /** Returns the same options as arguments of the profiler's command. */
+    /** Returns the options in the form that the profiler's command line needs. */
     List<String> commandArguments() {
         final List<String> arguments = new ArrayList<>(List.of("--event", word(), "--clock", "monotonic"));
         for (final String option : options) {

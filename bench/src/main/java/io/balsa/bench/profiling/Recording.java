@@ -12,7 +12,10 @@ import one.jfr.JfrReader;
 import one.jfr.event.Event;
 import one.jfr.event.EventCollector;
 
-/** Reads a recording of the profiler as stacks, with the profiler's own converter. The file has the format of JDK Flight Recorder. */
+/**
+ * Converts a file that the profiler has recorded into stacks. It uses the profiler's own converter. The file has the format
+ * of JDK Flight Recorder.
+ */
 final class Recording {
     private static final Pattern THREAD_NUMBER = Pattern.compile("^\\[(.*?)(?:-\\d+)? tid=\\d+]");
     private static final Pattern LAMBDA_NUMBER = Pattern.compile("\\$\\$Lambda\\$\\d+");

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param name name of the frame in the profiler's format, without the suffix that says how the code was compiled
  * @param shareA share of A's samples that are in this frame or its callees, 0 to 1
  * @param shareB the same for B
- * @param selfA share of A's samples that are in this frame itself
+ * @param selfA share of A's samples that are in this frame itself, and not in its callees
  * @param selfB the same for B
  * @param children callees by name
  */

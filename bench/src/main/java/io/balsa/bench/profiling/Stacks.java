@@ -98,7 +98,7 @@ public final class Stacks {
         return text.toString();
     }
 
-    /** Returns the same lines as a stream, for another reader. */
+    /** Returns a reader of the lines of {@code text()}. */
     Reader reader() {
         return new StringReader(text());
     }

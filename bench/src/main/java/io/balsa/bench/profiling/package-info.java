@@ -25,8 +25,9 @@
  * {@link java.lang.System#nanoTime} reads the same clock. A recording with another clock is rejected.
  *
  * <p><b>Differential flame graphs.</b> The profiler's library draws all other flame graphs, but its differential flame graph has two
- * problems. First, it compares numbers of samples, which depend on the length of a run. Second, it leaves out frames that only the first
- * profile has. {@link io.balsa.bench.profiling.StackDiff} compares shares of the samples, and shows all frames.
+ * problems. First, it compares numbers of samples, which depend on the length of a run. Second, it leaves out frames that
+ * occur only in the first profile. {@link io.balsa.bench.profiling.StackDiff} compares shares of the samples, and shows all
+ * frames.
  */
 @NullMarked
 package io.balsa.bench.profiling;

@@ -48,7 +48,7 @@ final class FailoverCharts {
         return charts;
     }
 
-    /** Returns the kills after which the cluster recovered, the fastest first. */
+    /** Returns the kills after which the cluster recovered. The kill with the fastest recovery comes first. */
     private List<FailoverRecord> recovered() {
         return run.failovers().stream()
                 .filter(failover -> failover.recoverySeconds() != null)

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Writes a run as JUnit XML for a build server. Each load, killed leader and benchmark is a test case. A lost command, a repeated command
- * and a benchmark that allocates each count as a failure. Parts that could not be measured are errors.
+ * Writes a run as JUnit XML for a build server. There is one test case for each load, each kill of the leader, and each
+ * benchmark. A lost command, a repeated command and a benchmark that allocates each count as a failure. Parts that could not
+ * be measured are errors.
  */
 public final class RunJUnit {
     private static final double NS_PER_MS = 1e6;

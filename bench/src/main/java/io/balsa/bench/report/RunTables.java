@@ -237,7 +237,7 @@ final class RunTables {
         return found == 0 ? "below the first rate" : Format.count(found) + "/s";
     }
 
-    /** Leaders killed under load. */
+    /** The results of killing the leader under load. */
     Table failovers() {
         final Table table = new Table(
                 "Failover: leader's process killed under load (its machine keeps running, so data that was written but"

@@ -121,8 +121,9 @@ final class RunTiles {
     }
 
     /**
-     * Adds the tile for allocation. JMH itself allocates a little in each iteration. If an iteration has few operations, that is many bytes
-     * per operation, even if the benchmark allocates nothing. The tile shows 0 in that case.
+     * Adds the tile for allocation. JMH itself allocates a little in each iteration. If an iteration has few operations,
+     * JMH's allocations amount to many bytes per operation, even if the benchmark allocates nothing. The tile shows 0 in
+     * that case.
      */
     private void allocation() {
         final List<MicroRecord> steady = run.benchmarks().stream()

@@ -39,8 +39,8 @@ final class StageTables {
     }
 
     /**
-     * Returns the time outside the leader. This time is the client's mean latency minus the mean time on the leader. So it is known only
-     * for all commands together, and not for a group such as the slowest 1%.
+     * Returns the time outside the leader. This time is the client's mean latency minus the mean time on the leader. So the
+     * time outside is known only for all commands together, and not for a group such as the slowest 1%.
      */
     private static String outside(final RunRecord run, final StageRecord stages) {
         for (final LoadRecord load : run.loads()) {

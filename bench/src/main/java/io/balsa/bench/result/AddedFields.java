@@ -7,8 +7,8 @@ import io.balsa.bench.cluster.ClusterForm;
 import java.util.List;
 
 /**
- * Default values for fields that older versions did not write to {@code run.json}. Fields that every version writes have no default. If one
- * of those is missing, the file is damaged.
+ * Default values for fields that older versions did not write to {@code run.json}. Fields that every version writes have no
+ * default. If such a field is missing, the file is damaged.
  */
 final class AddedFields {
     private static final int NODES = 3;

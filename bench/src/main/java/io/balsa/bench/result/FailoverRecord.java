@@ -3,13 +3,13 @@ package io.balsa.bench.result;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One leader killed under load.
+ * The result of killing the leader once under load.
  *
  * @param round number of the round, from 1
  * @param killedNodeId the leader that got SIGKILL
  * @param newLeaderId the next leader; 0 if there was none
  * @param ratePerSecond rate at which commands were sent
- * @param killSeconds time of the kill since the start of the round's load
+ * @param killSeconds time of the kill, counted from the start of the round's load
  * @param recoverySeconds time from the kill to the first acknowledgement of a command that was sent after the kill; null if there was none
  * @param acknowledged number of acknowledged commands
  * @param lost acknowledged commands that are missing in the store afterwards; must be 0

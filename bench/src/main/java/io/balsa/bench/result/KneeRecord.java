@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The search for the knee. The knee is the highest rate at which a percentile of the response time meets a latency objective.
  *
  * @param percentile the percentile, above 0 and below 100
- * @param objectiveNs highest allowed value of the percentile
+ * @param objectiveNs highest allowed response time at that percentile
  * @param ratePerSecond the highest rate that met the objective, per second; 0 if the first rate already missed it, null if the search did
  *     not finish
  * @param steps the rates that were tried, in order of time
@@ -19,7 +19,7 @@ public record KneeRecord(
      *
      * @param ratePerSecond intended rate
      * @param commandsPerSecond commands answered per second
-     * @param latencyNs the percentile of the response time; null if no command was answered
+     * @param latencyNs the response time at the percentile of the search; null if no command was answered
      * @param kept whether the load reached its rate and met the objective
      * @param failure the error, such as a missed rate, or null
      * @param hlog file of the raw latencies, relative to the run's directory

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param commandBytes size of each command
  * @param warmupSeconds length of the load before the measured part
  * @param measuredSeconds length of the measured part
- * @param startSeconds start of the measured part, since the start of the run
+ * @param startSeconds start of the measured part, counted from the start of the run
  * @param probe name of the machine probe nearest in time; the latencies are compared with that probe's limit, the time that the hardware
  *     alone needs for a commit
  * @param failure why there are no numbers, or null
@@ -42,7 +42,7 @@ public record LoadRecord(
         @Nullable Numbers numbers,
         List<ClusterEvent> events,
         String hlog) {
-    /** When commands are sent. */
+    /** The kind of a load, which decides when commands are sent. */
     public enum Kind {
         /** A command is sent when another one is answered. */
         CLOSED,

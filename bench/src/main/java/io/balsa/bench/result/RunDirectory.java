@@ -57,8 +57,9 @@ public final class RunDirectory {
     }
 
     /**
-     * Updates the link {@code latest}, next to the run's directory, to point to this run. The link is only a convenience. It is not an
-     * error if the file system has no links, or if another run updates the link at the same time.
+     * Makes the link {@code latest} point to this run. The link is next to the run's directory. The link is only a
+     * convenience, so this method does not fail if the file system has no links, or if another run updates the link at the
+     * same time.
      */
     public void pointLatestHere() {
         final Path latest = path.resolveSibling(LATEST);

@@ -3,9 +3,9 @@ package io.balsa.bench.run;
 import java.util.OptionalInt;
 
 /**
- * Finds the highest rate that the cluster sustains. The search doubles the rate until the cluster misses a rate, which means that it cannot
- * sustain that rate. Then it runs a few steps of a binary search between the highest sustained rate and the lowest missed rate. The binary
- * search uses a logarithmic scale.
+ * Finds the highest rate that the cluster sustains. A rate is missed if the cluster cannot sustain it. The search doubles
+ * the rate until a rate is missed. Then the search runs a few steps of a binary search between the highest sustained rate
+ * and the lowest missed rate. The binary search uses a logarithmic scale.
  *
  * <p>A rate counts as missed only after two failures in a row. On a shared machine, a single failure may come from a stall of the disk, and
  * not from the rate.
@@ -19,7 +19,7 @@ final class KneeSearch {
      */
     private static final int HALVINGS = 4;
 
-    /** Highest rate to try. A load generator with one thread cannot exceed it. */
+    /** Highest rate to try. A load generator with one thread cannot send faster. */
     private static final int HIGHEST_RATE = 1 << 24;
 
     private int rate;

@@ -12,8 +12,9 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs open loops at increasing rates. The aim is the knee: the highest rate at which a given percentile of the response time meets a
- * latency objective. The search is expected to reach rates that the cluster cannot sustain, so such a load does not make the run invalid.
+ * Runs open loops at increasing rates. These loads search for the knee, which is the highest rate at which a given
+ * percentile of the response time meets a latency objective. The search is expected to reach rates that the cluster cannot
+ * sustain, so such a load does not make the run invalid.
  */
 final class KneeSweep {
     private static final double NS_PER_MS = 1e6;

@@ -222,7 +222,7 @@ public final class LoadPhases implements AutoCloseable {
         }
         intervals.addAll(hiccups.intervals());
         final String file = directory.writeHistograms(spec.name(), intervals);
-        // Release the histograms of the intervals, because the run keeps its loads in memory until it ends.
+        // Release the histograms of the intervals, because each load's result stays in memory until the run ends.
         List.of(result.response(), result.service(), hiccups).forEach(LatencyTrack::forgetIntervals);
         return file;
     }

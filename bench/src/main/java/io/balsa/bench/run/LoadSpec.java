@@ -65,7 +65,7 @@ public record LoadSpec(
         return arrivals == null ? LoadRecord.Kind.CLOSED : LoadRecord.Kind.OPEN;
     }
 
-    /** Returns the rate of an open loop per second, 0 for a closed one. */
+    /** Returns the commands per second of an open loop; 0 for a closed loop. */
     public int ratePerSecond() {
         return arrivals == null ? 0 : arrivals.ratePerSecond();
     }

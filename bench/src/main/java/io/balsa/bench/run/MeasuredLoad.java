@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of a load, before they are compared with the limit, which is the time that the hardware alone needs for a commit.
  *
- * @param startSeconds start of the measured part, since the start of the run
+ * @param startSeconds start of the measured part, counted from the start of the run
  * @param hiccups how late sleeping threads of this JVM woke up in the measured part
  * @param disturbance processor time that the machine lost to its host or to other programs during the load; empty if the system does not
  *     report it
@@ -82,7 +82,7 @@ public record MeasuredLoad(
                 limitNs == null ? null : response.p50Ns() / (double) limitNs,
                 limitNs == null ? null : response.p99Ns() / (double) limitNs,
                 disturbance.map(Disturbance::refusedShare).orElse(null),
-                // limitNs is null if the nodes ran on other machines. The load of other programs there is unknown.
+                // limitNs is null if the nodes ran on other machines. The share of other programs is then unknown.
                 limitNs == null
                         ? null
                         : disturbance.map(Disturbance::othersShare).orElse(null),

@@ -45,8 +45,9 @@ record RunPlan(
     }
 
     /**
-     * Returns whether a load has only one outstanding command. A machine probe measures the hardware's time for a single commit, so it is
-     * most comparable with this kind of load. Therefore the run probes the machine directly before and after such a load.
+     * Returns whether a load has only one outstanding command. Such a load is the most similar to a machine probe, which
+     * measures the hardware's time for a single commit. Therefore the run probes the machine directly before and after such
+     * a load.
      */
     static boolean isSingle(final LoadSpec spec) {
         return spec.outstanding() == 1;

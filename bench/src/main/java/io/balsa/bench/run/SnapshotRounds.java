@@ -22,9 +22,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how much a snapshot slows down clients. The same open loop runs in turns with and without a snapshot, because the speed of a
- * disk changes over time. When the measured part of a load starts, this class asks the leader to write the snapshot. The leader writes its
- * whole state each time.
+ * Measures how much a snapshot slows down clients. The same open loop runs with and without a snapshot. The two variants
+ * take turns, because the speed of a disk changes over time. When the measured part of a load starts, this class asks the
+ * leader to write the snapshot. The leader writes its whole state each time.
  *
  * <p>Threading: one thread.
  */
@@ -65,7 +65,7 @@ public final class SnapshotRounds implements AutoCloseable {
      * @param settings size and keys of the commands, and how long the warm-up takes
      * @param files directory for raw latencies
      * @param ratePerSecond rate of the open loop, at least 1
-     * @param seconds measured duration of each load; must be longer than the snapshot takes
+     * @param seconds measured duration of each load; must exceed the time that writing the snapshot takes
      */
     public SnapshotRounds(
             final BenchCluster cluster,

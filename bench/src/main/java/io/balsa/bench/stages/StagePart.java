@@ -8,8 +8,8 @@ import io.balsa.node.StageSample;
  */
 public enum StagePart {
     /**
-     * The leader takes the command from the ingress ring, assigns an index, and copies the command into the log's append buffer. The time
-     * includes the other commands of the same batch.
+     * The leader takes the command from the ingress ring, assigns an index, and copies the command into the log's append
+     * buffer. The time of this stage includes the work for the other commands of the same batch.
      */
     APPEND("append"),
     /** The leader passes the entry to the transport. */
@@ -21,7 +21,10 @@ public enum StagePart {
     DISKS("disks"),
     /** The leader's own disk has the entry, and the leader waits for a follower. */
     FOLLOWERS("followers"),
-    /** The state machine applies the command and creates the answer. The time includes the other commands of the same batch. */
+    /**
+     * The state machine applies the command and creates the answer. The time of this stage includes the work for the other
+     * commands of the same batch.
+     */
     APPLY("apply"),
     /** The answers are written to the sockets. */
     ANSWER("answer"),

@@ -10,8 +10,8 @@
  * </pre>
  *
  * <p>While a load is measured, the nodes record the times of every n-th command, where n is {@code stages.every}. These times do not
- * include the path between the client and the ingress ring. The time for that path is the latency that the client measures, minus these
- * times.
+ * include the path between the client and the ingress ring. The time for that path is the latency that the client measures,
+ * minus the sum of the stages.
  */
 @NullMarked
 package io.balsa.bench.stages;

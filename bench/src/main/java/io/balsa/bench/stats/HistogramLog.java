@@ -53,7 +53,7 @@ public final class HistogramLog {
     }
 
     /**
-     * Reads the intervals with a tag, in order.
+     * Reads the intervals that have the given tag, in order.
      *
      * @throws IOException if the file cannot be read
      */

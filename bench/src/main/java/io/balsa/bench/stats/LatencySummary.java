@@ -9,7 +9,7 @@ import org.HdrHistogram.AbstractHistogram;
  * @param meanNs the mean, for information only; no verdict uses it
  */
 public record LatencySummary(long count, double meanNs, long p50Ns, long p90Ns, long p99Ns, long p999Ns, long maxNs) {
-    /** Returns the summary of a histogram in nanoseconds. */
+    /** Returns the summary of a histogram whose values are nanoseconds. */
     public static LatencySummary of(final AbstractHistogram histogram) {
         return new LatencySummary(
                 histogram.getTotalCount(),

@@ -15,7 +15,7 @@ public enum Encryption {
         this.label = label;
     }
 
-    /** Returns the name in tables. */
+    /** Returns the name that tables show. */
     public String label() {
         return label;
     }

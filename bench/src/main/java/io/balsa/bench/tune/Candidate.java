@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A profile with some changed settings, which the search measures.
+ * A variant that the search measures: a profile with some changed settings.
  *
  * @param name name that is unique within a search
  * @param changes new values (levels), by the name of the factor; empty for the profile itself

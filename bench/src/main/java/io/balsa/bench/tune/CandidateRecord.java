@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param name name within the search
  * @param changes changes to the profile, by the name of the factor
  * @param rounds number of rounds in which it ran
- * @param estimate logarithm of its cost divided by the unchanged profile's cost; below 0 if the candidate is better
+ * @param estimate logarithm of the ratio of its cost to the unchanged profile's cost; below 0 if the candidate is better
  * @param dropped why it dropped out, or null
  */
 public record CandidateRecord(

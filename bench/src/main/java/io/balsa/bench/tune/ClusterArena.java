@@ -33,7 +33,7 @@ final class ClusterArena implements Arena, AutoCloseable {
     /** Estimated seconds to start three processes, elect a leader and kill them. */
     static final double OVERHEAD_SECONDS = 4;
 
-    /** Share of an open loop's commands that must be answered before its end. */
+    /** Share of an open loop's commands that must be answered before the loop ends. */
     private static final double REQUIRED_SHARE = 0.9;
 
     private static final double TAIL = 99.9;
@@ -59,7 +59,7 @@ final class ClusterArena implements Arena, AutoCloseable {
      * @param settings size and keys of the commands
      * @param files directory for raw latencies and the output of the nodes
      * @param dataPlace directory for the nodes' data during the trials; its disk is the one measured
-     * @param progress progress display for the whole search, which does not show single loads
+     * @param progress progress display for the whole search; single loads are not shown there
      */
     ClusterArena(
             final SearchSpace space,

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the winner of a race is better than the profile. It uses only new trials, not the trials that selected the winner.
+ * Decides whether the winner of a race is better than the unchanged profile. The decision uses only new trials, not the
+ * trials that selected the winner.
  *
  * <p>The trials run in groups of three, called blocks. In every block, the profile runs twice and the winner once, in random order.
  * Comparing the winner with the profile gives the effect. Comparing the profile with itself gives the current noise. The noise sets the

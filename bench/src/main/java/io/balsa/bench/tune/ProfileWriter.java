@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes a candidate as a profile. Its README says what was changed, why, and to which machines the result applies. */
+/**
+ * Writes a candidate as a profile. The profile's README says what was changed and why, and to which machines the result
+ * applies.
+ */
 final class ProfileWriter {
     private static final String BENCH = "bench.properties";
 

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the best candidate by successive elimination (Maron and Moore 1997, "The racing algorithm"). In each round, the original profile
- * and every other candidate run once. After some rounds, a candidate that is significantly worse than the best one drops out. The saved
- * time is used for more rounds with the remaining candidates.
+ * and every other candidate run once. After some rounds, a candidate that is significantly worse than the best one drops
+ * out. This leaves time for more rounds with the remaining candidates.
  *
  * <p>Candidates are compared round by round with Wilcoxon's signed-rank interval. The confidence level is low, so chance can affect which
  * candidate wins. That is acceptable, because the winner does not replace the profile yet. The next phase, the confirmation, makes that
@@ -150,7 +150,10 @@ final class Race {
         return Objects.requireNonNull(runners.get(name), name);
     }
 
-    /** Returns the estimated cost of a challenger minus the profile's. If the result is below 0, the challenger is better. */
+    /**
+     * Returns the estimated difference of costs: the challenger's cost minus the profile's cost. If the result is below 0,
+     * the challenger is better.
+     */
     double estimate(final String name) {
         return runner(name).estimate();
     }

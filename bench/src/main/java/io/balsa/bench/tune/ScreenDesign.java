@@ -28,7 +28,7 @@ final class ScreenDesign {
 
     private ScreenDesign() {}
 
-    /** Returns whether a trial changes the factor in a column. Both numbers start at 0. */
+    /** Returns whether a trial changes the factor that is assigned to the given column of the design. Both numbers start at 0. */
     static boolean isChanged(final int trial, final int column) {
         return trial < COLUMNS && GENERATOR.charAt((column + trial) % COLUMNS) == '+';
     }

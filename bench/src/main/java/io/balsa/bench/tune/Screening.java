@@ -146,8 +146,8 @@ record Screening(List<Effect> effects, double error, double margin) {
     /**
      * Combines the changes that helped: the best one alone, the best two together, and so on.
      *
-     * <p>Changes that gained less than one standard error are left out, because a tuned profile with unimportant changes is hard to read.
-     * The best change is always tried, even if it gained less.
+     * <p>A change is left out if its improvement is less than one standard error, because a tuned profile with unimportant
+     * changes is hard to read. The best change is always tried, even if its improvement is smaller than that.
      *
      * @param most highest number of candidates, at least 1
      */

@@ -169,7 +169,10 @@ public final class SearchSpace {
         return flag.replaceAll("^-XX:[+]Use", "").replaceAll("^-XX:-Use", "no ");
     }
 
-    /** Shortens the value of a size setting with the suffix {@code k} or {@code m}, if possible. Other values stay unchanged. */
+    /**
+     * Shortens the value of a size setting by using the suffix {@code k} or {@code m}, if possible. Other values stay
+     * unchanged.
+     */
     private static String compact(final String key, final String value) {
         if (!key.endsWith(".bytes")) {
             return value;

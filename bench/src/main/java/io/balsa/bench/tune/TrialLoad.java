@@ -7,7 +7,7 @@ import io.balsa.bench.run.LoadSpec;
  * The load of a trial.
  *
  * @param outstanding number of outstanding commands in the warm-up and the closed loop
- * @param warmupSeconds length of the warm-up, until the hot code is compiled
+ * @param warmupSeconds length of the warm-up, during which the hot code is compiled
  * @param closedSeconds length of the closed loop; the first fifth is not measured
  * @param openSeconds length of the open loop; the first fifth is not measured
  */

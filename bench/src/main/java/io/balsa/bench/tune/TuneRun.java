@@ -74,10 +74,10 @@ public final class TuneRun {
     }
 
     /**
-     * Searches, writes the profile if a better one was found, and saves {@code tuning.json} and {@code env.json}.
+     * Searches, writes a new profile if better settings were found, and saves {@code tuning.json} and {@code env.json}.
      *
      * @throws IOException if a file cannot be written
-     * @throws IllegalStateException if the profile's own nodes cannot be measured
+     * @throws IllegalStateException if nodes with the unchanged profile cannot be measured
      * @throws InterruptedException if the thread is interrupted
      */
     public TuningRecord execute() throws IOException, InterruptedException {
@@ -178,7 +178,7 @@ public final class TuneRun {
                 space.profile(candidate).jvmArguments());
     }
 
-    /** Describes the circumstances of the search, as text with which the caller can end a sentence. */
+    /** Describes the circumstances of the search. The text is meant to be the last part of a sentence. */
     private String circumstances() {
         return "tuned by `scripts/bench tune --objective " + request.objective().word() + "` on "
                 + environment.cpuModel() + ", " + environment.cores() + " cores, "

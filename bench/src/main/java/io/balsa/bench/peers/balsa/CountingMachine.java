@@ -10,7 +10,7 @@ import java.io.IOException;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Counts commands, and answers with the first 8 bytes of the command and the count. */
+/** Counts commands, and answers with the first 8 bytes of the command, followed by the count. */
 final class CountingMachine implements StateMachine {
     private long count;
 

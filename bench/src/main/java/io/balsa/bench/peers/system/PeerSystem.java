@@ -5,13 +5,16 @@ import java.util.List;
 /**
  * A replicated system that can be measured.
  *
- * <p>The system's state machine counts commands. After it has applied a command, it answers with the command's first 8 bytes and the count.
- * A key-value store has its own state machine, and answers in its own format.
+ * <p>The system's state machine counts commands. After it has applied a command, it answers with the command's first 8
+ * bytes, followed by the count. A key-value store has its own state machine, and answers in its own format.
  *
  * <p>Each node runs as a separate process on the loopback network. Threading: one thread.
  */
 public interface PeerSystem {
-    /** Returns the name on the command line. For a system with its own module, this is the name of the module's folder. */
+    /**
+     * Returns the name that selects this system on the command line. For a system with its own module, this is the name of
+     * the module's folder.
+     */
     String name();
 
     /**

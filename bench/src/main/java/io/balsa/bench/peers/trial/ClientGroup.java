@@ -8,7 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several clients on one thread. They send the commands in turn. While no client has an answer, the thread sleeps for short periods.
+ * Several clients on one thread. They take turns to send the commands. While no client has an answer, the thread sleeps for
+ * short periods.
  *
  * <p>Threading: see {@link CommandPort}.
  */

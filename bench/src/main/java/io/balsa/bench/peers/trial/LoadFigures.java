@@ -6,8 +6,9 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of one load on one system in one round. If nodes were killed, the latency is the time until the next command was answered. The
- * rate, the processor times and the shares are then 0.
+ * The results of one load on one system in one round. If the load killed nodes, the latency is the time from the kill of the
+ * leader, or from the restart of all nodes, until a new command was answered. For such a load, the rate, the processor times
+ * and the shares are 0.
  *
  * @param failure why the results are not reliable, such as a missed rate; null if there was no problem
  * @param commandsPerSecond commands answered per second in the measured part
@@ -34,7 +35,7 @@ public record LoadFigures(
     /**
      * Returns the results of a load that killed nodes.
      *
-     * @param recoveryNs time until the next command was answered
+     * @param recoveryNs time from the kill of the leader, or from the restart of all nodes, until a new command was answered
      */
     static LoadFigures ofRecovery(final PeerLoad load, final long recoveryNs, final long nodeBytes) {
         final Histogram once = LatencyHistogram.create();

@@ -7,7 +7,8 @@ import java.util.List;
 
 /**
  * Ties the lifetime of a process to the thread that starts it. The kernel kills the process when that thread ends, even if the thread's JVM
- * gets SIGKILL. This needs the program {@code setpriv}. If the program is missing, the process keeps running.
+ * gets SIGKILL. This needs the program {@code setpriv}. If the program is missing, the process keeps running after the
+ * thread has ended.
  */
 public final class OwnedCommand {
     private static final Path SETPRIV = Path.of("/usr/bin/setpriv");

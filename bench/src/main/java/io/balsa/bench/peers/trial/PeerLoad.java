@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  * @param outstanding outstanding commands of a closed loop, 0 for an open one
  * @param ratePerSecond rate of an open loop, 0 for a closed one
  * @param commandBytes size of each command
- * @param killsLeader whether the leader is killed during the load. If so, only the time until the next answered command is measured.
+ * @param killsLeader whether the leader is killed during the load. If so, the load measures only the time from the kill
+ *     until a new command is answered.
  * @param logMegabytes size of the log that the nodes must recover after all of them were killed; 0 for other loads. Such a load measures
- *     only the time from the restart until the next answered command.
+ *     only the time from the restart until a command is answered.
  * @param store what the load does in a key-value store; null if the load sends plain commands. The values in the store have the size of a
  *     command.
  */
@@ -80,7 +81,7 @@ public record PeerLoad(
                 : String.format(Locale.ROOT, "%,d outstanding", outstanding);
     }
 
-    /** Returns whether nodes are killed. The only result is then the time until the next answered command. */
+    /** Returns whether nodes are killed. The only result is then how long the cluster needs to answer commands again. */
     public boolean kills() {
         return killsLeader || logMegabytes > 0 || (store != null && store.kind() == StoreLoad.Kind.RECOVERY);
     }

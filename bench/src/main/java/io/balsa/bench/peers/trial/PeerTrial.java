@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The results of a trial.
  *
- * @param system name of the system on the command line
+ * @param system name of the system, spelled as on the command line
  * @param title display name and version of the system
  * @param round number of the round, from 1
  * @param failure why some loads are missing, or null

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a log, kills all nodes, starts them again, and measures the time until they answer a command. The files are still in the page cache.
+ * Writes a log, kills all nodes, starts them again, and measures the time from that start until they answer a command. The
+ * files are still in the page cache.
  *
  * <p>Threading: one thread.
  */

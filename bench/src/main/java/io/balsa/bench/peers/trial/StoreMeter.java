@@ -55,8 +55,8 @@ final class StoreMeter {
     }
 
     /**
-     * Measures recovery, on a new cluster. On the old cluster, the system that was faster in the earlier loads would have written more
-     * data, and so would have more to recover.
+     * Measures recovery on a new cluster. The cluster of the earlier loads would be unfair: a faster system has written more
+     * data during those loads, and so would have more to recover.
      */
     private LoadFigures recover(final PeerSetup setup, final PeerLoad load) throws IOException {
         final Path logs = output.resolve("nodes");

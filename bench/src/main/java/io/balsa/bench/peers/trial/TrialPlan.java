@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The plan of a trial.
  *
- * @param system name of the system on the command line
+ * @param system name of the system, spelled as on the command line
  * @param round number of the round, from 1
  * @param clients number of clients that share each load
  * @param durable whether nodes sync before they acknowledge

@@ -26,7 +26,10 @@ public final class ElectionTables {
         this.record = record;
     }
 
-    /** Returns a table of the numbers that the text of the Raft paper states, next to the corresponding numbers of every source. */
+    /**
+     * Returns a table that compares numbers from the text of the Raft paper with the corresponding numbers of every source
+     * of curves.
+     */
     public Table keyFigures() {
         final List<String> columns = new ArrayList<>(List.of("<figure", "the paper says"));
         record.curves().forEach(curves -> columns.add(curves.name()));

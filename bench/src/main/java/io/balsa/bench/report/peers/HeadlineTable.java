@@ -75,7 +75,7 @@ public final class HeadlineTable {
                         : "");
     }
 
-    /** Returns the description of a load. It includes the size of the commands if the loads differ in size. */
+    /** Returns the description of a load. The description includes the size of the commands if the loads differ in size. */
     static String words(final PeersPlan plan, final PeerLoad load) {
         return load.words() + (sizes(plan).size() == 1 ? "" : ", " + Format.count(load.commandBytes()) + " bytes");
     }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Describes the machine of a run, because the machine affects which system is faster. If processor time is scarce, systems that poll slow
- * down more than other systems.
+ * Describes the machine of a run, because the machine affects which system is faster. A shortage of processor time slows a
+ * polling system down more than other systems.
  */
 final class MachineFacts {
     private static final double PERCENT = 100;
@@ -23,7 +23,7 @@ final class MachineFacts {
 
     private MachineFacts() {}
 
-    /** Returns the facts as text with which the caller can end a sentence. */
+    /** Returns the facts as the last part of a sentence, including the full stop. */
     static String sentence(final PeersRecord run, final Environment environment) {
         return "%s, %d cores, %s%s; %s."
                 .formatted(

@@ -14,8 +14,8 @@ import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
 /**
- * The figures of a run by system, load and round. A load that failed in a round, for example because it did not reach its requested rate,
- * has no figures for that round.
+ * The figures of a run by system, load and round. A load has no figures for a round in which it failed. For example, a load
+ * fails if it does not reach its requested rate.
  */
 final class PeerFigures {
     private final PeersRecord run;

@@ -80,7 +80,7 @@ enum PeerMeasure {
         };
     }
 
-    /** Returns how many times one value is better than another. */
+    /** Returns the factor by which one value is better than another. */
     double advantage(final double value, final double other) {
         return this == RATE ? value / other : other / value;
     }

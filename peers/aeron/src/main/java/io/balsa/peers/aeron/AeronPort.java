@@ -21,7 +21,10 @@ final class AeronPort implements PeerClient, EgressListener {
     private static final long KEEP_ALIVE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int LEAST_TERM_BYTES = 128 << 10;
-    /** A channel's buffer must hold at least this many commands. An Aeron message may have at most an eighth of the buffer's size. */
+    /**
+     * A channel's buffer must hold at least this many commands. The length of an Aeron message must not exceed an eighth of
+     * the buffer's size.
+     */
     private static final int TERM_COMMANDS = 16;
 
     private final AeronCluster cluster;

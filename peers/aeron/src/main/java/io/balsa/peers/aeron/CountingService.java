@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts commands. The answer contains the first 8 bytes of the command and the count.
+ * Counts commands. The answer contains the first 8 bytes of the command, followed by the count.
  *
  * <p>Threading: the service's agent.
  */

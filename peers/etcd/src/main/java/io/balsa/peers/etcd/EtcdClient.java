@@ -32,7 +32,7 @@ final class EtcdClient extends CallbackClient {
         this.setup = setup;
         this.commandBytes = commandBytes;
         final int leader = awaitLeader(setup);
-        // If the leader will be killed, the client must know the other nodes, too.
+        // If the leader will be killed, the client also needs the addresses of the other nodes.
         client = setup.killsNodes() ? Client.builder().endpoints(urls(setup)).build() : client(setup, leader);
         store = client.getKVClient();
     }

@@ -36,7 +36,7 @@ final class StoreRequests {
         return value.asReadOnlyByteBuffer().getLong();
     }
 
-    /** Returns the gRPC path of the method that receives {@link #request}. */
+    /** Returns the gRPC path of the method to which the messages from {@link #request} are sent. */
     String path() {
         return load.kind() == StoreLoad.Kind.RANGE ? "/etcdserverpb.KV/Range" : "/etcdserverpb.KV/Put";
     }

@@ -10,7 +10,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import java.nio.ByteBuffer;
 
 /**
- * Counts commands. The answer contains the first 8 bytes of the command and the count.
+ * Counts commands. The answer contains the first 8 bytes of the command, followed by the count.
  *
  * <p>Threading: the thread on which JRaft applies commands.
  */
