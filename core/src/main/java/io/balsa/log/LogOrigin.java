@@ -34,6 +34,8 @@ public final class LogOrigin {
      * The origin in the separate file. While the log's own origin is not committed, this is the origin of the snapshot that will replace the log.
      */
     private Origin noted;
+    /** Whether {@link #noted} was stored for a snapshot transfer. */
+    private boolean isNotedForTransfer;
 
     private long unseenIndex;
     private int changeCount;
@@ -54,6 +56,7 @@ public final class LogOrigin {
         this.keeper = keeper;
         final Origin kept = mark.origin();
         noted = kept;
+        isNotedForTransfer = mark.isAwaited();
         final Origin found = firstIn(log);
         // A compaction or a power cut may have removed the entry with the origin from the log. But if the origin came
         // from a snapshot transfer, the log never had that entry, so no power cut removed it.
@@ -218,6 +221,14 @@ public final class LogOrigin {
         return members.isKnown() && noted.isKnown() && members.number() != noted.number();
     }
 
+    /**
+     * Returns whether this node's entry at an index has another origin than a received snapshot. That entry may still have the same term
+     * as the snapshot, if the cluster was started twice. The log must never continue such a snapshot.
+     */
+    public boolean differsFromSnapshotAt(final long index) {
+        return isNotedForTransfer && isOtherThanAwaited(origin) && origin.index() <= index;
+    }
+
     /** Handles a snapshot that has replaced the whole log. */
     public void onLogReplaced(final long index) {
         if (!isCommitted) {
@@ -239,6 +250,7 @@ public final class LogOrigin {
         }
         keeper.accept(new OriginMark(committed, isAwaited));
         noted = committed;
+        isNotedForTransfer = isAwaited;
     }
 
     private void change(final Origin newOrigin, final boolean committed) {

@@ -55,7 +55,8 @@ public record NewestSnapshot(long index, long term) {
         }
     }
 
-    private boolean isIn(final SegmentedLog log) {
+    /** Returns whether a log that was just opened has an entry with the index and term of the snapshot. */
+    public boolean isIn(final SegmentedLog log) {
         return index == log.baseIndex()
                 ? term == log.baseTerm()
                 : index <= log.lastIndex() && term == log.recoveredEntries().termAt(index);

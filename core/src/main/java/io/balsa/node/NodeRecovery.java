@@ -12,6 +12,7 @@ import io.balsa.log.HardStateFile;
 import io.balsa.log.LogConfig;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.NewestSnapshot;
+import io.balsa.log.Origin;
 import io.balsa.log.PeerIndexFile;
 import io.balsa.log.SegmentedLog;
 import io.balsa.snapshot.SnapshotConfig;
@@ -96,9 +97,10 @@ final class NodeRecovery implements AutoCloseable {
                             config.get(NodeSetting.SNAPSHOT_SEND_BYTES)),
                     log.baseIndex());
             snapshots.damages().forEach(damage -> NodeEvents.snapshotSetAside(config.nodeId(), damage));
+            discardIfOfOtherLog(snapshots, log, directory.openOrigin(log, Origin.NONE::number));
             peerIndexes = directory.openPeerIndexes();
             final NodeRecovery recovery = new NodeRecovery(config, directory, hardState, snapshots, log, peerIndexes);
-            recovery.newestSnapshot().join(log, directory.path());
+            newestOf(snapshots).join(log, directory.path());
             NodeEvents.recovered(config, hardState.term(), log.firstIndex(), log.lastIndex());
             return recovery;
         } catch (final RuntimeException | Error e) {
@@ -227,7 +229,17 @@ final class NodeRecovery implements AutoCloseable {
         }
     }
 
-    private NewestSnapshot newestSnapshot() {
+    /** Discards a received snapshot that matches the log by index and term, but has another origin. */
+    private static void discardIfOfOtherLog(
+            final SnapshotStore snapshots, final SegmentedLog log, final LogOrigin origin) {
+        final NewestSnapshot newest = newestOf(snapshots);
+        if (origin.differsFromSnapshotAt(newest.index()) && newest.isIn(log)) {
+            snapshots.discardAfter(origin.get().index() - 1);
+        }
+    }
+
+    private static NewestSnapshot newestOf(final SnapshotStore snapshots) {
+        final SnapshotFile snapshot = snapshots.latest();
         return snapshot == null
                 ? NewestSnapshot.NONE
                 : new NewestSnapshot(snapshot.head().index(), snapshot.head().term());

@@ -52,6 +52,77 @@ final class EmptyNodeStories {
         cluster.commit(2, 1, 3, 4, 5);
     }
 
+    /** Node 5 receives a snapshot that matches an entry of its old log by index and term. */
+    static void snapshotMatchesAnotherLog(final StoryCluster cluster) {
+        storeMatchingSnapshot(cluster);
+
+        requireNewLog(cluster);
+    }
+
+    /** Like {@link #snapshotMatchesAnotherLog}, but node 5 stops before it installs the snapshot. */
+    static void storedSnapshotMatchesAnotherLog(final StoryCluster cluster) {
+        storeMatchingSnapshot(cluster);
+        cluster.node(5).stop();
+        cluster.node(5).start();
+
+        requireNewLog(cluster);
+    }
+
+    /**
+     * Node 5 has uncommitted entries of term 2 in an old log. Node 4 leads a new log, and offers a snapshot of term 1. Node 5 asks node 1
+     * first, and gets its snapshot of term 2 instead.
+     */
+    private static void storeMatchingSnapshot(final StoryCluster cluster) {
+        final StoryNode late = cluster.node(5);
+        final int oldCount = 5 * StoryNode.SNAPSHOT_ENTRIES / 2;
+        late.set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        late.set(NodeSetting.SNAPSHOT_FROM_FOLLOWERS, 1);
+        cluster.node(2).set(NodeSetting.ELECTION_TICKS, StoryNode.PATIENT_TICKS);
+        // Term 1 leaves no entry in the old log. Two origins with the same index and term would reveal the other log.
+        cluster.start(2, 3, 5);
+        cluster.elect(5, 2, 3);
+        empty(cluster, 5);
+        IntStream.of(2, 3).forEach(id -> cluster.node(id).stop());
+        cluster.start(2, 3, 5);
+        cluster.elect(2, 3, 5);
+        cluster.connectOnly(2, 5);
+        cluster.append(2, oldCount, SHORT_BYTES);
+        cluster.await("node 5 has the old entries", () -> late.raft().lastIndex() > oldCount);
+        IntStream.of(2, 3).forEach(id -> empty(cluster, id));
+        final SimDisk oldDisk = late.disk();
+        empty(cluster, 5);
+
+        cluster.start(1, 3, 4);
+        cluster.elect(1, 3, 4);
+        cluster.commit(1, 17 * StoryNode.SNAPSHOT_ENTRIES / 10, 3, 4);
+        cluster.elect(4, 1, 3, 5);
+        cluster.commit(4, 4 * StoryNode.SNAPSHOT_ENTRIES / 10, 1, 3);
+        cluster.await(
+                "node 1 has a snapshot of term 2",
+                () -> cluster.node(1).snapshotIndex() >= 2 * StoryNode.SNAPSHOT_ENTRIES);
+        cluster.network().hold(1, 5, false);
+        cluster.network().hold(5, 1, false);
+        // An append would reveal the other log. So node 5 gets its disk back only when the leader has begun to offer
+        // snapshots.
+        late.pause(Part.SNAPSHOTS);
+        late.start();
+        cluster.await("node 5 awaits a snapshot", () -> late.raft().pendingSnapshotIndex() > 0);
+        late.restartWith(oldDisk);
+        late.resume();
+        cluster.await(
+                "node 5 stores a snapshot", () -> late.disk().files().stream().anyMatch(FileKind.SNAPSHOT::includes));
+    }
+
+    private static void requireNewLog(final StoryCluster cluster) {
+        final StoryNode late = cluster.node(5);
+        cluster.await("node 5 has a state", () -> late.running().appliedIndex() > 0);
+        SimViolation.require(
+                late.raft().lastIndex() <= cluster.node(4).raft().lastIndex(),
+                OriginChecker.ONE_LOG,
+                "node=5 continues a snapshot with the entries of another origin");
+        cluster.commit(4, 1, 1, 3, 5);
+    }
+
     /**
      * Node 3 starts late, and waits for the leader of the log that node 4 reports. Between two ticks, it hears that leader and votes for a
      * successor. The successor fails, so the next election needs node 3.

@@ -49,6 +49,8 @@ final class StoryRun {
             new Story("no name for a segment", DiskStories::nextSegmentGetsNoName),
             new Story("damaged record of a peer", DiskStories::recordOfAPeerIsDamaged),
             new Story("snapshot of an old log", EmptyNodeStories::snapshotMeetsAnotherLog),
+            new Story("snapshot matches an old log", EmptyNodeStories::snapshotMatchesAnotherLog),
+            new Story("stored snapshot matches an old log", EmptyNodeStories::storedSnapshotMatchesAnotherLog),
             new Story("awaited leader replaced", EmptyNodeStories::awaitedLeaderIsReplacedAtOnce),
             new Story("mistyped settings", OperatorStories::settingsAreMistyped),
             new Story("interrupted backup", OperatorStories::backupIsInterrupted),

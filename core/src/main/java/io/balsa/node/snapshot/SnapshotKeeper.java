@@ -50,7 +50,8 @@ final class SnapshotKeeper {
         /** The previous snapshot is still being loaded; try again later. */
         LATER,
         /**
-         * Nothing was changed, because the disk has no space for an empty log or the file cannot be read now. A later attempt may succeed.
+         * The snapshot was not installed, for example because the disk has no space for an empty log or the file cannot be read now. A later
+         * attempt may succeed.
          */
         REFUSED
     }
@@ -362,6 +363,9 @@ final class SnapshotKeeper {
         if (loader.isBusy()) {
             return Installation.LATER;
         }
+        if (origin.differsFromSnapshotAt(index) && !tryRemoveEntriesFrom(index)) {
+            return refuse(index, "the log has another origin, and no leader is known");
+        }
         final boolean inLog = index <= raft.lastIndex()
                 && index >= raft.status().baseIndex()
                 && raft.status().termAt(index) == term;
@@ -395,6 +399,18 @@ final class SnapshotKeeper {
         SnapshotEvents.installed(nodeId, file);
         planNext();
         return Installation.DONE;
+    }
+
+    /** Removes the entries from an index on, so that none of them matches a snapshot. This is possible only while a leader is known. */
+    private boolean tryRemoveEntriesFrom(final long index) {
+        if (index > raft.lastIndex()) {
+            return true;
+        }
+        if (raft.leaderId() == 0 || !raft.discardEntries(raft.leaderId(), raft.term(), index)) {
+            return false;
+        }
+        log.truncateSuffix(index);
+        return true;
     }
 
     private Installation refuse(final long index, final String reason) {
