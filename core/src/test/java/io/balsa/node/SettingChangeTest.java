@@ -1,19 +1,27 @@
 package io.balsa.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.balsa.codec.SessionOpenPayload;
 import io.balsa.log.SyncPolicy;
 import io.balsa.testing.Thorough;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * No setting may change the stored data of replicas, or the answer to a repeated command. Each setting is changed on one node, which
@@ -35,10 +43,54 @@ class SettingChangeTest {
 
     private static final Path ARCHIVE = Path.of("/archive");
 
-    /** A node refuses to start after a change of the setting {@code witness}, see {@link WitnessNodeTest}. */
+    /** Changes of settings that are not numbers. {@link RunningSettingChangeTest} has more of them. */
+    enum Change {
+        NO_SYNCS(config -> config.syncPolicy(SyncPolicy.NEVER), config -> config.syncPolicy(SyncPolicy.NEVER)),
+        PREFERRED_LEADERS(config -> config.preferredLeaders(2), config -> config.preferredLeaders(1, 3)),
+        OWN_ADDRESS(config -> config.advertise("127.0.0.2").bind("127.0.0.2"), config -> config.advertise("127.0.0.3")
+                .bind("127.0.0.3")),
+        ALL_ADDRESSES(
+                config -> config.members(SteppedCluster.members("127.0.0.2")),
+                config -> config.members(SteppedCluster.members("127.0.0.3"))),
+        WITH_ARCHIVE(config -> config.archiveDirectory(ARCHIVE), config -> config.archiveDirectory(ARCHIVE)
+                .set(NodeSetting.ARCHIVE_BYTES, 1 << 20));
+
+        private final Consumer<NodeConfig.Builder> onOne;
+        private final Consumer<NodeConfig.Builder> onAll;
+
+        Change(final Consumer<NodeConfig.Builder> onOne, final Consumer<NodeConfig.Builder> onAll) {
+            this.onOne = onOne;
+            this.onAll = onAll;
+        }
+    }
+
+    /** Changes that a node refuses, with a part of its message. {@link WitnessNodeTest} changes {@code witness} on members that joined later. */
+    enum Refused {
+        CLUSTER_ID("cluster.id", "belongs to another cluster", (config, nodeId) -> config.clusterId(43)),
+        NODE_ID(
+                "node.id",
+                "belongs to another node",
+                (config, nodeId) -> config.nodeId(nodeId % SteppedCluster.SIZE + 1)),
+        FIRST_MEMBERS("first.members", "set first.members=1,2,3", (config, nodeId) -> config.firstMembers(1, 2)),
+        WITNESS(
+                "witness",
+                "a witness cannot be one of the first members",
+                (config, nodeId) -> config.set(NodeSetting.WITNESS, 1));
+
+        private final String key;
+        private final String reason;
+        private final ObjIntConsumer<NodeConfig.Builder> edit;
+
+        Refused(final String key, final String reason, final ObjIntConsumer<NodeConfig.Builder> edit) {
+            this.key = key;
+            this.reason = reason;
+            this.edit = edit;
+        }
+    }
+
     @Thorough
     @ParameterizedTest
-    @EnumSource(value = NodeSetting.class, names = "WITNESS", mode = EnumSource.Mode.EXCLUDE)
+    @MethodSource("numbers")
     void shouldStoreAndAnswerTheSameWhenANumberIsChanged(final NodeSetting setting) {
         final List<Long> others = otherValues(setting);
         assertThat(others).as("values to change it to").isNotEmpty();
@@ -48,27 +100,35 @@ class SettingChangeTest {
                 config -> config.set(setting, others.get(Math.min(1, others.size() - 1))));
     }
 
-    @Test
-    void shouldStoreAndAnswerTheSameWithoutWaitingForTheDisk() {
-        changeAndCompare(config -> config.syncPolicy(SyncPolicy.NEVER), config -> config.syncPolicy(SyncPolicy.NEVER));
+    @ParameterizedTest
+    @EnumSource
+    void shouldStoreAndAnswerTheSameAfterAChange(final Change change) {
+        changeAndCompare(change.onOne, change.onAll);
     }
 
-    @Test
-    void shouldStoreAndAnswerTheSameWithPreferredLeaders() {
-        changeAndCompare(config -> config.preferredLeaders(2), config -> config.preferredLeaders(1, 3));
-    }
+    @ParameterizedTest
+    @EnumSource
+    void shouldRefuseToStartAndKeepItsFilesAfterAChange(final Refused change) {
+        try (SteppedCluster cluster = new SteppedCluster(config -> USUAL.forEach(config::set))) {
+            cluster.write();
+            final Map<String, String> answers = cluster.repeat();
 
-    @Test
-    void shouldStoreAndAnswerTheSameWithOtherAddresses() {
-        changeAndCompare(
-                config -> config.advertise("127.0.0.2").bind("127.0.0.2"),
-                config -> config.advertise("127.0.0.3").bind("127.0.0.3"));
-    }
-
-    @Test
-    void shouldStoreAndAnswerTheSameWithAnArchive() {
-        changeAndCompare(config -> config.archiveDirectory(ARCHIVE), config -> config.archiveDirectory(ARCHIVE)
-                .set(NodeSetting.ARCHIVE_BYTES, 1 << 20));
+            for (final List<Integer> nodeIds : List.of(List.of(2), List.of(1, 2, 3))) {
+                nodeIds.forEach(cluster::stop);
+                for (final int nodeId : nodeIds) {
+                    final Map<Path, ByteBuffer> files = cluster.files(nodeId);
+                    assertThatThrownBy(() -> cluster.start(nodeId, config -> change.edit.accept(config, nodeId)))
+                            .hasMessageContaining(change.reason);
+                    assertThat(cluster.files(nodeId)).containsOnlyKeys(files.keySet());
+                    // The first members are fixed once the log has entries. Opening it renews its manifest.
+                    files.keySet().removeIf(file -> change == Refused.FIRST_MEMBERS && file.endsWith("marker"));
+                    assertThat(cluster.files(nodeId)).containsAllEntriesOf(files);
+                }
+                nodeIds.forEach(nodeId -> cluster.start(nodeId, config -> {}));
+                assertThat(cluster.repeat()).isEqualTo(answers);
+                cluster.assertAlike();
+            }
+        }
     }
 
     @Test
@@ -99,34 +159,34 @@ class SettingChangeTest {
         }
     }
 
-    /**
-     * The identity of a node cannot change, and its directory and the list of members only say where things are. Threads and encryption need
-     * real processes: {@code ProcessRunTest} and {@code TlsClusterTest} change them. Each other setting has a test here.
-     */
     @Test
     void shouldHaveATestForEachSetting() {
-        final List<String> keys = new ArrayList<>(NodeConfig.keys());
-        for (final NodeSetting setting : NodeSetting.values()) {
-            keys.remove(setting.key());
-        }
+        final Set<String> tested = new TreeSet<>();
+        numbers().forEach(setting -> tested.add(setting.key()));
+        Stream.of(Change.values()).forEach(change -> tested.addAll(changedKeys(change.onOne)));
+        Stream.of(Refused.values()).forEach(change -> tested.add(change.key));
+        Stream.of(RunningSettingChangeTest.Change.values()).forEach(change -> tested.addAll(change.keys));
 
-        assertThat(keys)
-                .containsExactlyInAnyOrder(
-                        "cluster.id",
-                        "node.id",
-                        "members",
-                        "first.members",
-                        "advertise",
-                        "bind",
-                        "data.dir",
-                        "archive.dir",
-                        "threading.mode",
-                        "leader.preferred",
-                        "sync.policy",
-                        "tls.mode",
-                        "tls.certificate",
-                        "tls.key",
-                        "tls.authorities");
+        assertThat(tested).containsExactlyElementsOf(NodeConfig.keys());
+    }
+
+    private static Stream<NodeSetting> numbers() {
+        return Stream.of(NodeSetting.values()).filter(setting -> setting != NodeSetting.WITNESS);
+    }
+
+    private static List<String> changedKeys(final Consumer<NodeConfig.Builder> change) {
+        final NodeConfig.Builder config = SteppedCluster.config(1);
+        final NodeConfig before = config.build();
+        change.accept(config);
+        return changedKeys(before, config.build());
+    }
+
+    static List<String> changedKeys(final NodeConfig before, final NodeConfig after) {
+        final Properties was = before.toProperties();
+        final Properties is = after.toProperties();
+        return NodeConfig.keys().stream()
+                .filter(key -> !Objects.equals(was.get(key), is.get(key)))
+                .toList();
     }
 
     private static void changeAndCompare(
@@ -170,11 +230,7 @@ class SettingChangeTest {
     }
 
     private static boolean canStartWith(final NodeSetting setting, final long value) {
-        final NodeConfig.Builder config = NodeConfig.builder()
-                .clusterId(42)
-                .nodeId(1)
-                .members(new Member(1, "127.0.0.1", 7001, 8001))
-                .dataDirectory(Path.of("/"));
+        final NodeConfig.Builder config = SteppedCluster.config(1);
         try {
             USUAL.forEach(config::set);
             config.set(setting, value).build();

@@ -28,6 +28,7 @@ import io.balsa.network.inprocess.InProcessNetwork;
 import io.balsa.statemachine.StateHash;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.testing.SmallNode;
+import java.nio.ByteBuffer;
 import java.nio.channels.spi.SelectorProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,20 +88,28 @@ final class SteppedCluster implements AutoCloseable {
 
     /** Starts a node with its own state machine. */
     void start(final int nodeId, final StateMachine machine, final Consumer<NodeConfig.Builder> changes) {
-        final NodeConfig.Builder config = SmallNode.config()
-                .clusterId(42)
-                .nodeId(nodeId)
-                .members(
-                        new Member(1, "127.0.0.1", 7001, 8001),
-                        new Member(2, "127.0.0.1", 7002, 8002),
-                        new Member(3, "127.0.0.1", 7003, 8003))
-                .dataDirectory(Path.of("/node-" + nodeId))
-                .threadingMode(ThreadingMode.INVOKER);
+        final NodeConfig.Builder config = config(nodeId);
         usual.accept(config);
         changes.accept(config);
         nodes[nodeId - 1] = SteppedNode.launch(new Surroundings(nodeId), config.build(), machine, (id, reason) -> {
             throw new AssertionError("node stopped: nodeId=" + id, reason);
         });
+    }
+
+    /** Returns the settings of a node without the changes of a test. */
+    static NodeConfig.Builder config(final int nodeId) {
+        return SmallNode.config()
+                .clusterId(42)
+                .nodeId(nodeId)
+                .members(members("127.0.0.1"))
+                .dataDirectory(Path.of("/node-" + nodeId))
+                .threadingMode(ThreadingMode.INVOKER);
+    }
+
+    static Member[] members(final String host) {
+        return new Member[] {
+            new Member(1, host, 7001, 8001), new Member(2, host, 7002, 8002), new Member(3, host, 7003, 8003)
+        };
     }
 
     void stop(final int nodeId) {
@@ -134,6 +143,16 @@ final class SteppedCluster implements AutoCloseable {
     /** Returns the disk of a node, which keeps its files when the node stops. */
     SimDisk disk(final int nodeId) {
         return disks[nodeId - 1];
+    }
+
+    /** Returns a copy of each file of a node, except its lock. */
+    Map<Path, ByteBuffer> files(final int nodeId) {
+        final Map<Path, ByteBuffer> files = new TreeMap<>();
+        disk(nodeId).files().stream()
+                .filter(file -> !file.endsWith("LOCK"))
+                .forEach(file -> files.put(
+                        file, ByteBuffer.wrap(disk(nodeId).contentOf(file).clone())));
+        return files;
     }
 
     /** Returns a running node. */

@@ -10,8 +10,10 @@ import io.balsa.disk.StorageException;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -163,10 +165,12 @@ class WitnessNodeTest {
     void shouldNotUseADirectoryForTheOtherKindOfNode() {
         cluster.change(ADD);
         cluster.stop(3);
+        final Map<Path, ByteBuffer> files = cluster.files(3);
 
         assertThatThrownBy(() -> cluster.start(3, FULL))
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("data directory belongs to a witness");
+        assertThat(cluster.files(3)).isEqualTo(files);
     }
 
     @Test
@@ -174,8 +178,10 @@ class WitnessNodeTest {
         restart(3, FULL);
         cluster.change(MembershipChange.of(Operation.ADD_VOTER, 3));
         cluster.stop(3);
+        final Map<Path, ByteBuffer> files = cluster.files(3);
         assertThatThrownBy(() -> cluster.start(3, WITNESS))
                 .hasMessageContaining("data directory belongs to a full node");
+        assertThat(cluster.files(3)).isEqualTo(files);
 
         cluster.start(3, WITNESS.andThen(config -> config.dataDirectory(Path.of("/empty"))));
 

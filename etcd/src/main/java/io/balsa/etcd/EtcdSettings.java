@@ -34,8 +34,10 @@ record EtcdSettings(
     private static final String MAX_REQUEST_BYTES = PREFIX + "max.request.bytes";
     private static final String MAX_TXN_OPERATIONS = PREFIX + "max.txn.operations";
     private static final String PROGRESS_INTERVAL = PREFIX + "watch.progress.s";
-    private static final List<String> KEYS =
-            List.of(PORT, ADDRESSES, MAX_REQUEST_BYTES, MAX_TXN_OPERATIONS, PROGRESS_INTERVAL);
+
+    /** All keys except those of {@link ServerTls}. */
+    static final List<String> KEYS = List.of(PORT, ADDRESSES, MAX_REQUEST_BYTES, MAX_TXN_OPERATIONS, PROGRESS_INTERVAL);
+
     private static final int DEFAULT_PROGRESS_INTERVAL_S = 600;
     private static final int MAX_PROGRESS_INTERVAL_S = 86_400;
     private static final int DEFAULT_MAX_REQUEST_BYTES = 3 << 19;

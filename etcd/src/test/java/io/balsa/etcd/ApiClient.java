@@ -17,6 +17,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import io.netty.handler.ssl.SslContext;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 
@@ -27,9 +28,15 @@ final class ApiClient implements AutoCloseable {
     private final ManagedChannel channel;
 
     ApiClient(final int port) {
-        channel = NettyChannelBuilder.forAddress("127.0.0.1", port)
-                .usePlaintext()
-                .maxInboundMessageSize(Integer.MAX_VALUE)
+        this(NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext());
+    }
+
+    ApiClient(final int port, final SslContext tls) {
+        this(NettyChannelBuilder.forAddress("127.0.0.1", port).sslContext(tls));
+    }
+
+    private ApiClient(final NettyChannelBuilder builder) {
+        channel = builder.maxInboundMessageSize(Integer.MAX_VALUE)
                 // With a small window, a pause on a busy machine would make this client a slow one.
                 .flowControlWindow(64 << 20)
                 .build();

@@ -24,7 +24,7 @@ final class GatewayNode implements AutoCloseable {
     private GatewayNode(final NodeConfig config, final Properties settings) {
         final KvStateMachine store = new KvStateMachine();
         node = RaftNode.launch(config, store);
-        settings.setProperty("etcd.port", "0");
+        settings.putIfAbsent("etcd.port", "0");
         gateway = (EtcdGateway.Running) new EtcdGateway().start(node, store, settings);
     }
 
@@ -62,6 +62,15 @@ final class GatewayNode implements AutoCloseable {
     /** @param settings further settings of the gateway */
     static GatewayNode start(final Path folder, final Properties settings) {
         return cluster(folder, 1, settings).get(0);
+    }
+
+    /** Starts this closed node again, with other settings of the gateway and the node settings that follow from them. */
+    GatewayNode restart(final Properties settings) {
+        final NodeConfig config = NodeConfig.builder()
+                .properties(node.config().toProperties())
+                .properties(new EtcdGateway().nodeDefaults(settings))
+                .build();
+        return new GatewayNode(config, settings);
     }
 
     /** Returns the port for clients of etcd. */
