@@ -110,7 +110,7 @@ final class BaselineRun {
         }
         System.out.println("WARNING: the build of baseline " + then.name() + " no longer exists: commit="
                 + then.environment().commit7() + (then.environment().dirty() ? " with local changes" : "")
-                + "; its saved results are used, and show large changes only");
+                + "; its saved results are used, so only large changes are detected");
         return () -> alone(suite, builds, then);
     }
 

@@ -45,7 +45,8 @@ final class CompareOptions {
     @Option(
             names = "--margin",
             paramLabel = "PERCENT",
-            description = "Slowdown of B that still passes. Default: the profile's compare.margin, normally 5.")
+            description =
+                    "Largest accepted slowdown of B, in percent. Default: the profile's compare.margin, normally 5.")
     private @Nullable Double margin;
 
     @Option(

@@ -31,8 +31,8 @@ final class LogCommand implements Callable<Integer> {
             paramLabel = "COUNT",
             split = ",",
             description = {
-                "Number of threads that sync the log, as in the node setting sync.threads. Each row of the table shows"
-                        + " it.",
+                "Number of threads that sync the log, as in the node setting sync.threads. Each result row names"
+                        + " its number of threads.",
                 "Default: every number that a node supports."
             })
     private int[] syncThreads =

@@ -110,7 +110,8 @@ final class RunCommand implements Callable<Integer> {
             description = {
                 "Measure a cluster that is already running, on any machines. Give the client ports of all its nodes,"
                         + " separated by commas. The run writes the keys bench/0000000000 and up. It kills no leader, runs"
-                        + " no benchmarks, and does not compare latencies with the limit of this machine."
+                        + " no benchmarks, and does not compare latencies with the time that this machine's hardware needs"
+                        + " for a commit."
             })
     private List<String> cluster = List.of();
 

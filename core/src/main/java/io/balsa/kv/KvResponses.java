@@ -52,8 +52,8 @@ public final class KvResponses {
                     case VALUE_TOO_LARGE -> "value too large: limit=" + KvRequestLayout.MAX_VALUE_LENGTH + " bytes";
                     case UNSUPPORTED ->
                         "not all nodes know this operation yet, and nothing was changed: status=" + status
-                                + "; upgrade the nodes that scripts/cluster status names, and remove the setting"
-                                + " max.command.version from all nodes";
+                                + "; run 'scripts/cluster status' to find the old nodes, and upgrade them. Then remove the"
+                                + " setting max.command.version from all nodes";
                     case COMPACTED ->
                         "the requested revision was compacted: oldest revision=" + revision
                                 + "; read the current state, or keep more history";

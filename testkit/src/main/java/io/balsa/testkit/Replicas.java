@@ -107,7 +107,9 @@ final class Replicas<C, Q, R> {
     /** Called when the run has ended without a problem so far. Returns a problem if no command had a result, because the run then proves nothing. */
     @Nullable
     AssertionError end() {
-        return hasResults ? null : fail("no command has a result; for example: " + failed, null);
+        return hasResults
+                ? null
+                : fail("every command was rejected or threw an exception; for example: " + failed, null);
     }
 
     /** Returns whether the states are compared after a command. */

@@ -143,7 +143,7 @@ class SimulatedTest {
                 })
                 .commands(random -> "a"));
 
-        assertThat(report).startsWith("no command has a result; for example: a, index=");
+        assertThat(report).startsWith("every command was rejected or threw an exception; for example: a, index=");
         assertThat(report).contains(": throws java.lang.IllegalStateException: no such name");
     }
 

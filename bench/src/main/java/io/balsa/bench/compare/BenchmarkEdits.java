@@ -41,8 +41,9 @@ public final class BenchmarkEdits {
         final List<String> edited = between(armA, armB, ownJar, plans);
         return edited.isEmpty()
                 ? List.of()
-                : List.of("a change may come from the benchmark itself, because its code differs between the arms: "
-                        + String.join(", ", edited));
+                : List.of(
+                        "a change may come from the benchmark itself, because its code differs between the two builds: "
+                                + String.join(", ", edited));
     }
 
     /**

@@ -76,8 +76,8 @@ public final class PeerModules {
         }
         final Path built = home.resolve(FOLDER).resolve(system).resolve(CLASS_PATH);
         if (isStale(system, built)) {
-            progress.accept(
-                    "building " + FOLDER + "/" + system + ", about 20 s, longer the first time: Maven downloads it");
+            progress.accept("building " + FOLDER + "/" + system
+                    + ", about 20 s, longer the first time: Maven downloads the system");
             build(system);
         }
         return ForeignText.read(built).strip();

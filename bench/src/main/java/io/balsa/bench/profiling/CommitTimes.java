@@ -114,7 +114,7 @@ public final class CommitTimes implements CommandPort, CommandPort.AnswerHandler
         }
         if (slow == 0) {
             throw new IOException("no commit is slower than the percentile: percentile=" + percentile + ", commits="
-                    + answered + ", thresholdNs=" + thresholdNs + "; use a lower one, or more --seconds");
+                    + answered + ", thresholdNs=" + thresholdNs + "; use a lower percentile, or more --seconds");
         }
         final Intervals intervals = Intervals.union(Arrays.copyOf(fromNs, slow), Arrays.copyOf(toNs, slow));
         return new Tail(percentile, thresholdNs, answered, slow, intervals);

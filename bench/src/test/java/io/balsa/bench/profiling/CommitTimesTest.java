@@ -112,7 +112,7 @@ class CommitTimesTest {
 
         assertThatThrownBy(() -> times.tail(50))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("percentile=50.0, commits=2, thresholdNs=10; use a lower one");
+                .hasMessageContaining("percentile=50.0, commits=2, thresholdNs=10; use a lower percentile");
     }
 
     @Test

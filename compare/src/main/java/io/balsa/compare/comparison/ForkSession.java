@@ -118,10 +118,11 @@ final class ForkSession {
             }
             progress.tick();
             if (runner.hasHung()) {
-                throw new IOException("a fork hangs, so the following ones would hang, too: benchmark="
-                        + contest.plan().key()
-                        + "; the failure above shows where; repair the benchmark or leave it out, or choose longer"
-                        + " iterations if it is only slow");
+                throw new IOException(
+                        "stopped, because a fork hangs and later forks would probably hang, too: benchmark="
+                                + contest.plan().key()
+                                + "; the failure above shows where; repair the benchmark or leave it out, or choose longer"
+                                + " iterations if it is only slow");
             }
         }
         if (block == 0 && failures == run) {

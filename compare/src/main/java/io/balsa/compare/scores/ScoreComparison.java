@@ -83,12 +83,12 @@ public final class ScoreComparison {
         if (pairs.stream()
                 .anyMatch(pair -> pair.then().forks() < 2 || pair.now().forks() < 2)) {
             text.append("\n"
-                    + "Some scores come from a single JVM. The same code can differ by a tenth from one JVM to the"
+                    + "Some scores come from a single JVM. The same code can differ by 10% from one JVM to the"
                     + " next.");
         }
         return text.append("\n"
                         + "This is not a verdict. The files were measured one after the other, and the speed of a"
-                        + " machine can change more than that of the code.")
+                        + " machine can change more between two runs than the speed of the code.")
                 .append("\nFor a verdict, compare the builds: java -jar versus.jar OLD.jar NEW.jar\n")
                 .toString();
     }

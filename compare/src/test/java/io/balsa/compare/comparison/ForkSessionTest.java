@@ -39,7 +39,9 @@ class ForkSessionTest {
 
         assertThatThrownBy(() -> session.run(new ForkSchedule(List.of(contest, contest), 1), 3))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("a fork hangs, so the following ones would hang, too: benchmark=" + plan.key());
+                .hasMessageContaining(
+                        "stopped, because a fork hangs and later forks would probably hang, too: benchmark="
+                                + plan.key());
         assertThat(session.forks()).hasSize(2).allMatch(fork -> fork.failure() != null);
         assertThat(session.forks().get(0).failure()).isEqualTo("the fork was stopped because another one hangs: arm=B");
         assertThat(session.forks().get(1).failure())

@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
-            "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments, 3 success, but the output was lost"
+            "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments, 3 success, but the output could not be written"
         })
 public final class BackupProgram {
     private static final int DEFAULT_FIRST_PORT = 7500;
@@ -259,7 +259,7 @@ public final class BackupProgram {
                             description = "The last log entry to take from an archive, instead of a time.")
                     final @Nullable Long index) {
         if (time != null && index != null) {
-            throw new IllegalArgumentException("two moments: --at and --at-index; give only one of them");
+            throw new IllegalArgumentException("--at and --at-index cannot be used together; give only one of them");
         }
         final Path target = absolute(folder);
         if (Files.isDirectory(source)) {
@@ -326,8 +326,8 @@ public final class BackupProgram {
         final Path file = absolute(to);
         final Path place = file.getParent();
         if (disk.isTaken(file) || place == null || !Files.isDirectory(place)) {
-            throw new IllegalArgumentException(
-                    "not a place for a backup: --to=" + file + "; name a new file in an existing folder");
+            throw new IllegalArgumentException("the backup cannot be written to this path: --to=" + file
+                    + "; name a new file in an existing folder");
         }
         return file;
     }

@@ -71,7 +71,8 @@ final class ClusterBackup {
                         to,
                         progress());
         if (copy.head().index() < promise.index()) {
-            throw new ClusterException("the newest snapshot in the node's directory is older than the node says: dir="
+            throw new ClusterException("the newest snapshot in the node's directory is older than the snapshot"
+                    + " that the node reported: dir="
                     + status.dataDirectory() + ", expected index=" + promise.index() + " or later, found index="
                     + copy.head().index() + ", backup=" + to + "; do not rely on this backup");
         }

@@ -50,8 +50,9 @@ final class ClusterGrowth {
         final String known = survey.addressOfOther(nodeId);
         if (known != null && !known.equals(newNode.member().clientAddress())) {
             cluster.without(nodeId);
-            throw new ClusterException("another node has taken the id of the interrupted add: node=" + nodeId
-                    + ", address=" + known + "; run this command again");
+            throw new ClusterException(
+                    "another node has taken the id that an interrupted 'cluster add' had chosen: node=" + nodeId
+                            + ", address=" + known + "; run this command again");
         }
         if (known != null || tryJoin(members, nodeId)) {
             restart(cluster, newNode);

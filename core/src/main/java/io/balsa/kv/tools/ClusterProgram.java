@@ -28,7 +28,7 @@ import picocli.CommandLine.ScopeType;
             "",
             "Write -- before a key or value that begins with -, as in: cluster put -- temperature -5",
             "Exit codes: 0 success, 1 failure (also: no such key, not the expected value), 2 invalid arguments,",
-            "3 success, but the output was lost"
+            "3 success, but the output could not be written"
         })
 public final class ClusterProgram {
     /** A node is usually ready two seconds after its start. It can need ten times as long when other programs keep all cores busy. */

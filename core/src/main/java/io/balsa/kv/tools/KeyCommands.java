@@ -156,7 +156,7 @@ final class KeyCommands {
             final boolean byVersion = version != null || absent;
             if ((version != null && absent) || values.size() != (byVersion ? 1 : 2)) {
                 throw new IllegalArgumentException(
-                        "what value is expected? write one of: cas KEY EXPECTED VALUE, cas KEY VALUE --version N, cas"
+                        "exactly one condition is needed; write one of: cas KEY EXPECTED VALUE, cas KEY VALUE --version N, cas"
                                 + " KEY VALUE --absent");
             }
             final byte[] value = bytes(values.get(values.size() - 1));

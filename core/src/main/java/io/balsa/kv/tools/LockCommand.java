@@ -74,7 +74,7 @@ final class LockCommand implements Callable<Integer> {
             final KvLock lock = client.lock(name, value, Duration.ofSeconds(ttlSeconds), maxWait);
             if (lock == null) {
                 throw new ClusterException(
-                        "the lock is held by others: name=" + name + ", waited=" + waitSeconds + " s");
+                        "the lock is held by another client: name=" + name + ", waited=" + waitSeconds + " s");
             }
             try (lock) {
                 out.flush();

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
             "",
             "DIR is the data directory of one node. It contains node.id. Example: data/cluster/node-1/data.",
             "'dump' and 'who' also read an archive: the archive.dir of a node, or the folder of one node in it.",
-            "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments, 3 success, but the output was lost"
+            "Exit codes: 0 success, 1 damage or failure, 2 invalid arguments, 3 success, but the output could not be written"
         })
 public final class LogProgram {
     private final PrintStream out;

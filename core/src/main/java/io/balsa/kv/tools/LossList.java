@@ -102,7 +102,8 @@ final class LossList {
         }
         if (backup.nodes().stream().anyMatch(node -> node.isWitness() && node.lastTerm() > backup.lastTerm())) {
             lines.add("  all entries of terms after " + backup.lastTerm()
-                    + ": only a witness knows of them; they may have replaced the last entries of this backup");
+                    + ": only a witness has these entries, without their data;"
+                    + " they may have replaced the last entries of this backup");
         }
         lines.add(
                 "  after " + backup.highestIndex()

@@ -44,8 +44,8 @@ final class RangeOption {
             return isExact ? KvRange.key(prefix) : KvRange.prefix(prefix);
         }
         if (isExact || !prefix.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the keys are selected twice; write one of: PREFIX, KEY --exact, --start KEY --end KEY");
+            throw new IllegalArgumentException("more than one way to select keys was given;"
+                    + " write one of: PREFIX, KEY --exact, --start KEY --end KEY");
         }
         final String first = start == null ? "" : start;
         return end == null ? KvRange.from(first.getBytes(UTF_8)) : between(first, end);

@@ -158,15 +158,15 @@ final class StatusTable {
         if (!tooOld.isEmpty()) {
             return List.of(
                     "",
-                    "Version " + inForce
-                            + " of commands is active. These nodes are too old for it. Start them with the"
+                    "Command version " + inForce
+                            + " is active. These nodes are too old for it. Start them with the"
                             + " release that the others run: nodes=" + tooOld);
         }
         final boolean hasLeader = highest(StatusReport::leaderId) != 0;
         if (newest > inForce && hasLeader && !holding.isEmpty()) {
             return List.of(
                     "",
-                    "Version " + newest + " of commands is not active yet. These nodes are down, run an older release,"
+                    "Command version " + newest + " is not active yet. These nodes are down, run an older release,"
                             + " or are limited by max.command.version or peer.version: nodes=" + holding);
         }
         return List.of();

@@ -146,7 +146,9 @@ class BackupProgramTest {
         try (InProcessNodes old = new InProcessNodes(folder.resolve("old"), OLD_CLUSTER, 1)) {
             takeBackup(old);
             assertRefused(
-                    2, "create --to " + backup() + " --node " + old.clientAddresses(), "not a place for a backup");
+                    2,
+                    "create --to " + backup() + " --node " + old.clientAddresses(),
+                    "the backup cannot be written to this path");
         }
         assertRefused(1, "create --to " + folder.resolve("other") + " --at 127.0.0.1:1", "no node answers: ");
         assertRefused(2, "restore " + backup() + " --to " + target() + " --cluster-id 77", "an id of its own");
@@ -316,7 +318,7 @@ class BackupProgramTest {
             quoteCharacter = '`',
             value = {
                 "create                        | Missing required option: '--to=FILE'",
-                "create --to /nonexistent/file | not a place for a backup",
+                "create --to /nonexistent/file | the backup cannot be written to this path",
                 "create --to x --timeout 0     | not a time: --timeout=0",
                 "create --to x --node here     | not an address",
                 "verify /nonexistent           | no such file",

@@ -146,7 +146,7 @@ class RecoverCommandTest {
             assertThat(exitCode("create --to " + link + " --at " + nodes.clientAddresses()))
                     .isEqualTo(CommandLine.ExitCode.USAGE);
         }
-        assertRejected("recover --yes " + data(1) + " --to " + link, "not a place for a backup");
+        assertRejected("recover --yes " + data(1) + " --to " + link, "the backup cannot be written to this path");
         assertThat(exitCode("restore " + folder.resolve("backup") + " --to " + link + " --cluster-id 1"))
                 .isEqualTo(CommandLine.ExitCode.SOFTWARE);
         assertThatThrownBy(() -> SnapshotCopy.copy(new FileDisk(), folder.resolve("backup"), link, bytes -> {}))

@@ -141,7 +141,7 @@ class StatusTableTest {
         table.add(2, "127.0.0.1:7403", 42, report(2, NodeRole.LEADER, 1, 2, 9, 9, 9, 0));
         assertThat(table.lines(Integer.MAX_VALUE))
                 .anyMatch(line ->
-                        line.startsWith("Version 2 of commands is not active yet.") && line.endsWith("nodes=[1, 3]"));
+                        line.startsWith("Command version 2 is not active yet.") && line.endsWith("nodes=[1, 3]"));
 
         final StatusTable fromElsewhere = new StatusTable();
         fromElsewhere.add(0, "10.0.0.1:7401", 0, null);
@@ -163,7 +163,7 @@ class StatusTableTest {
         commandVersion = 0;
         later.add(5, "127.0.0.1:7409", 45, report(5, NodeRole.FOLLOWER, 1, 2, 9, 9, 9, 0));
         assertThat(later.lines(Integer.MAX_VALUE))
-                .anyMatch(line -> line.startsWith("Version 2 of commands is active. These nodes are too old for it.")
+                .anyMatch(line -> line.startsWith("Command version 2 is active. These nodes are too old for it.")
                         && line.endsWith("nodes=[5]"));
     }
 

@@ -140,7 +140,8 @@ class StoreCommandsTest {
             assertThat(run("watch", "--start", "a", "--end", "ab", "--since", "2", "--count", "1"))
                     .isEqualTo("0 4\tput\ta\t2\n");
 
-            assertThat(run("scan", "a", "--end", "b")).startsWith("2 cluster scan: the keys are selected twice");
+            assertThat(run("scan", "a", "--end", "b"))
+                    .startsWith("2 cluster scan: more than one way to select keys was given");
             assertThat(run("scan", "--start", "b", "--end", "a")).startsWith("2 cluster scan: the range is empty");
             assertThat(run("scan", "--sort", "size")).startsWith("2 cluster scan: no such order");
             assertThat(run("watch", "--exact")).startsWith("2 cluster watch: the key is missing");

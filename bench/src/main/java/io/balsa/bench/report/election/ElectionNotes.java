@@ -8,7 +8,7 @@ final class ElectionNotes {
             "A candidate writes its own vote to disk before it requests votes. Otherwise it could campaign twice in"
                     + " one term after a crash. On the slow disk, its requests leave 11 to 15 ms after the timeout. Under"
                     + " the paper's rules, every node that times out during these milliseconds votes for itself. So no"
-                    + " candidate wins until the timeouts are that far apart.",
+                    + " candidate wins until two timeouts differ by more than this write time.",
             "With pre-vote, which Balsa uses, a node first asks whether it could win. A node that is rejected keeps"
                     + " its vote and gives it to the first candidate that asks. So few votes split, even without random"
                     + " timeouts.",

@@ -40,7 +40,7 @@ final class PeersBanner {
     private static String sentence(final Map<Advantage.Side, Integer> counts) {
         final int all = counts.values().stream().mapToInt(Integer::intValue).sum();
         if (all == 0) {
-            return "There is nothing to compare: no figures exist for Balsa, or for any other system.";
+            return "There is nothing to compare: either Balsa or all other systems have no figures.";
         }
         return "Of %d comparisons Balsa is ahead in %d, a peer in %d; %d are undecided, because the rounds disagree or a load failed."
                 .formatted(

@@ -56,7 +56,7 @@ abstract class EtcdApiSystem implements StoreSystem {
             }
             outstanding.forEach(CompletableFuture::join);
         } catch (final CompletionException e) {
-            throw new IllegalStateException("the store does not accept its keys: cause=" + e.getCause(), e);
+            throw new IllegalStateException("the store could not be filled: cause=" + e.getCause(), e);
         }
     }
 
