@@ -46,7 +46,7 @@ public final class ArchiveCheck {
     /**
      * Checks the folders of all nodes in an archive.
      *
-     * @param archive the {@code archive.dir} of some nodes, or the folder of one node in it
+     * @param archive the {@code archive.dir} of one or more nodes, or one node's folder in that directory
      * @param progress receives the number of bytes after each read
      * @return one report for each node, at least one
      * @throws IllegalArgumentException if the directory contains no archive
@@ -88,7 +88,7 @@ public final class ArchiveCheck {
 
     /**
      * Reads the folder of a node, and passes its time marks and entries to the consumers. This method skips damaged parts, and may repeat
-     * entries. So the consumer must ignore each entry that does not have the next index.
+     * entries. So the consumer must ignore each entry whose index is not the next one that it expects.
      *
      * @param fromIndex files that end before this index are skipped
      * @param isDone called before each file; if it returns true, the file is skipped

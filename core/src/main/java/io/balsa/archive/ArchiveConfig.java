@@ -7,9 +7,9 @@ import java.nio.file.Path;
  *
  * @param directory an existing directory, in which the node creates its folder
  * @param nodeId id of the node
- * @param maxBytes size limit of the folder; above it, the oldest files are deleted. The newest snapshot and the entries after it are never
- *     deleted
- * @param unnoticedMs longest time until a node notices that it has lost contact with the cluster. During this time, the node wrongly
+ * @param maxBytes size limit of the folder; above this limit, the oldest files are deleted. The newest snapshot and the entries after it
+ *     are never deleted
+ * @param unnoticedMs longest time that a node needs to notice that it has lost contact with the cluster. During this time, the node wrongly
  *     assumes that it has all committed entries
  */
 public record ArchiveConfig(Path directory, int nodeId, long maxBytes, long unnoticedMs) {

@@ -31,7 +31,7 @@ final class ArchiveFolder implements AutoCloseable {
     private final NavigableMap<Path, SnapshotFile> snapshots = new TreeMap<>();
 
     /**
-     * Opens the folder, and creates it if necessary. The parent directory is never created, because it may be missing only because a disk is not
+     * Opens the folder, and creates it if necessary. Never creates the parent directory, which may be missing because its disk is not
      * mounted. The archive would then fill another disk, perhaps the disk of the log.
      */
     ArchiveFolder(final Disk disk, final ArchiveConfig config) throws IOException {
@@ -82,8 +82,8 @@ final class ArchiveFolder implements AutoCloseable {
     }
 
     /**
-     * Returns whether the files belong to the log of the node. Returns false if that cannot be decided yet: the files name the origin of
-     * their log, but the node does not know its own origin.
+     * Returns whether the files belong to the log of the node. Returns false only if that cannot be decided yet. This happens if the files
+     * name the origin of their log, but the node does not know its own origin.
      *
      * @throws StorageException if they belong to another log
      */

@@ -14,10 +14,13 @@ public interface ArchiveSource {
     /** Returns the index of the last applied entry. */
     long appliedIndex();
 
-    /** Returns the time of this machine. */
+    /** Returns the current time of this machine's clock. */
     long timeMs();
 
-    /** Returns the last time at which the node had applied all committed entries. Returns 0 if that has not happened since the start of the node. */
+    /**
+     * Returns the most recent time at which the node had applied all committed entries. Returns 0 if that has not happened since the start
+     * of the node.
+     */
     long currentMs();
 
     /** Returns the newest snapshot of the node, or null if there is none. */

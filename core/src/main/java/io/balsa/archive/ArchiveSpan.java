@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastIndex index of the last entry
  * @param lastTerm term of the last entry
  * @param untilMs the span has all entries that were committed before this time; 0 if not known
- * @param firstClockMs time in the first entry that sets the clock of the cluster, {@link Long#MAX_VALUE} if there is none
+ * @param firstClockMs the time stored in the span's first entry that sets the cluster's clock, or {@link Long#MAX_VALUE} if there is none
  */
 public record ArchiveSpan(List<Base> bases, long lastIndex, long lastTerm, long untilMs, long firstClockMs) {
     /**
@@ -30,12 +30,12 @@ public record ArchiveSpan(List<Base> bases, long lastIndex, long lastTerm, long 
         bases = List.copyOf(bases);
     }
 
-    /** Returns the lowest index whose state the span contains. */
+    /** Returns the lowest index at which the span can restore the state. */
     public long firstIndex() {
         return Math.max(1, bases.get(0).index());
     }
 
-    /** Returns the earliest time whose state the span contains. */
+    /** Returns the earliest time for which the span can restore the state. */
     public long fromMs() {
         return bases.get(0).timeMs();
     }

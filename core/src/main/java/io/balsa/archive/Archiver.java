@@ -131,7 +131,9 @@ public final class Archiver implements AutoCloseable {
         }
     }
 
-    /** Tries to copy a snapshot. If that fails, entries are still copied. Returns whether the archive has the snapshot. */
+    /**
+     * Tries to copy a snapshot. If that fails, the archiver still continues to copy entries. Returns whether the archive has the snapshot.
+     */
     private boolean tryAdd(final OpenArchive archive, final SnapshotFile snapshot) {
         if (isCancelled || !isDue(nextSnapshotNs)) {
             return false;
@@ -153,7 +155,7 @@ public final class Archiver implements AutoCloseable {
         }
     }
 
-    /** Copies new entries between the chunks of a snapshot, so that a long snapshot does not delay them. */
+    /** Called between the chunks of a snapshot copy. Copies new entries, so that a long snapshot does not delay these entries. */
     private void betweenChunks(final OpenArchive archive) {
         if (isCancelled) {
             throw new CancellationException();
@@ -190,7 +192,7 @@ public final class Archiver implements AutoCloseable {
                         + "; check that its disk works, and that the user who runs the node has write access";
     }
 
-    /** Returns why the archive cannot be written and what to do, or null if the last attempt has succeeded. */
+    /** Returns a message that says why the archive cannot be written and what to do. Returns null if the last attempt has succeeded. */
     public @Nullable String failure() {
         final String reason = failure;
         return reason == null ? snapshotFailure : reason;

@@ -20,7 +20,7 @@ import org.agrona.DirectBuffer;
  * @param head its first record
  */
 record EntryFile(Path path, EntryFileHead head) {
-    /** Maximum number of attempts to read the head, because a running node may write the head at the same time. */
+    /** Maximum number of attempts to read the head, which a running node may be writing at the same time. */
     private static final int HEAD_ATTEMPTS = 3;
 
     /**

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Appends entries to a file of the archive. Readers see them only after {@link #commit}.
+ * Appends entries to a file of the archive. Readers see these entries only after {@link #commit}.
  *
  * <p>Threading: one owner. Errors: after an {@link IOException}, the caller must close the writer. A new writer continues after the last commit.
  */

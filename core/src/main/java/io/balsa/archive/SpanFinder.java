@@ -108,7 +108,7 @@ final class SpanFinder implements EntryConsumer {
         return spans;
     }
 
-    /** Ends the current span. Each snapshot between this span and the next entries forms a span of its own. */
+    /** Ends the current span. Each snapshot in the gap after this span forms a span of its own. */
     private void endRun(final long nextBaseIndex) {
         if (!bases.isEmpty() && lastIndex > 0) {
             bases.replaceAll(this::withClock);
@@ -131,7 +131,7 @@ final class SpanFinder implements EntryConsumer {
     }
 
     /**
-     * Corrects the time of a base. The node may have copied the snapshot long after it had reached that state. If the base is before the
+     * Corrects the time of a base. The node may have copied the snapshot long after the node reached that state. If the base is before the
      * first entry that sets the clock, its state already existed at the time in that entry.
      */
     private Base withClock(final Base base) {

@@ -11,8 +11,9 @@ import org.agrona.MutableDirectBuffer;
  *
  * <p>In a file, a mark is a frame whose type, term and index are 0. The payload contains the two times.
  *
- * @param afterMs last time at which the node had applied all committed entries, and these entries were not among them yet; 0 if not known
- * @param beforeMs time at which the node had applied all of these entries
+ * @param afterMs last time at which the marked entries were not applied yet, although the node had applied all committed entries; 0 if not
+ *     known
+ * @param beforeMs time at which the node had applied all marked entries
  */
 public record TimeMark(long afterMs, long beforeMs) {
     private static final int TYPE = 0;

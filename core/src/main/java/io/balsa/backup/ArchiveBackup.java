@@ -39,7 +39,7 @@ import org.agrona.collections.MutableReference;
  */
 public final class ArchiveBackup {
     private static final long NO_LIMIT = Long.MAX_VALUE;
-    /** A requested time is rejected if it is more than this long after the last time at which the archive was known to be up to date. */
+    /** Maximum delay from the last time at which the archive was known to be up to date to a requested time. A later time is rejected. */
     private static final long MOST_DOUBT_MS = 5_000;
 
     private final Disk disk;
@@ -59,7 +59,7 @@ public final class ArchiveBackup {
     /**
      * Reads and checks a whole archive.
      *
-     * @param archive the {@code archive.dir} of some nodes, or the folder of one node in it
+     * @param archive the {@code archive.dir} of one or more nodes, or one node's folder in that directory
      * @param progress receives the number of bytes after each read
      * @throws IllegalArgumentException if the directory contains no archive, or archives of different logs
      */
@@ -87,7 +87,7 @@ public final class ArchiveBackup {
     /**
      * Restores the state at a given time. With a {@link io.balsa.statemachine.TimedStateMachine}, the state has all commands that were
      * acknowledged up to that time. The state may also have commands that arrived up to {@code timeStepMs} later. With any other state
-     * machine, the state has no later command. But it may lack commands from just before that time.
+     * machine, the state has no command from after the given time. But it may lack commands from just before that time.
      *
      * @param stateMachines creates empty state machines. The returned state closes the state machine that it uses; this method closes all
      *     others
@@ -194,8 +194,8 @@ public final class ArchiveBackup {
     }
 
     /**
-     * Loads the newest base (a snapshot or the empty state) before the requested state. The time of a base may come from the node's clock, which
-     * can differ from the cluster's clock. So this method also checks the cluster time in the loaded state.
+     * Loads the newest base (a snapshot or the empty state) that precedes the requested state. The time of a base may come from the node's
+     * clock, which can differ from the cluster's clock. So this method also checks the cluster time in the loaded state.
      */
     private Optional<LogReplay> begin(
             final ArchiveSpan span,
@@ -217,7 +217,7 @@ public final class ArchiveBackup {
 
     private void apply(final Part part, final LogReplay replay, final long lastIndex, final long lastMs) {
         final ReplayRange range = new ReplayRange(replay, lastIndex, lastMs);
-        // The times in the log are more exact than time marks, and are the same in the archives of all nodes.
+        // Prefer the times in the log: they are more exact than time marks, and equal in the archives of all nodes.
         final boolean usesMarks = replay.timeMs() == 0 && lastMs < part.span().firstClockMs();
         final MutableReference<TimeMark> mark = new MutableReference<>(new TimeMark(0, 0));
         ArchiveCheck.forEachEntry(

@@ -78,12 +78,12 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
         }
     }
 
-    /** Returns the index of the last applied entry, 0 before the first one. */
+    /** Returns the index of the last applied entry, or 0 if none is applied yet. */
     long appliedIndex() {
         return apply.appliedIndex();
     }
 
-    /** Returns the term of the last applied entry, 0 before the first one. */
+    /** Returns the term of the last applied entry, or 0 if none is applied yet. */
     long appliedTerm() {
         return apply.appliedTerm();
     }

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 
 /**
  * Creates a backup from the data directories of nodes, without a running cluster. Use it to get the newest state after a majority of the nodes
- * is lost. You can also use it to get an earlier state after a mistake. This class combines the snapshots and logs of all directories, and
- * applies the result to the state machine. The directories are not changed.
+ * is lost. After a mistake, you can also use it to get the state from before the mistake. This class combines the snapshots and logs of all
+ * directories, and applies the result to the state machine. The directories are not changed.
  *
  * <p>{@link NodeRestore} then creates the nodes of a new cluster from the backup.
  *
@@ -82,8 +82,8 @@ public final class OfflineBackup {
     }
 
     /**
-     * Returns the term of the entry at {@link #lastIndex}. If a witness has a later term, some entries are missing. They may have been
-     * acknowledged.
+     * Returns the term of the entry at {@link #lastIndex}. If a witness's last entry has a later term, some entries are missing. The
+     * missing entries may have been acknowledged.
      */
     public long lastTerm() {
         return log.lastTerm();
@@ -128,8 +128,8 @@ public final class OfflineBackup {
      * @param stateMachines creates empty state machines. The returned state closes the state machine that it uses; this method closes all
      *     others
      * @param lastIndex last entry to apply; {@link Long#MAX_VALUE} for all
-     * @param lastMs time limit in milliseconds since 1970, or {@link Long#MAX_VALUE} for no limit. Entries that the leader received later are
-     *     not applied
+     * @param lastMs time limit in milliseconds since 1970, or {@link Long#MAX_VALUE} for no limit. Entries that the leader received after
+     *     this time are not applied
      * @throws IllegalArgumentException if the nodes no longer have the state at this index or time
      */
     public ReplayedState replay(

@@ -56,7 +56,7 @@ final class RemainingLog {
         }
     }
 
-    /** Returns the runs that continue the newest snapshot without a gap, directly or through other runs. */
+    /** Returns the runs that follow the newest snapshot without a gap, directly or through other runs. */
     private List<EntryRun> afterSnapshot() {
         final List<EntryRun> reached = new ArrayList<>();
         for (final EntryRun run : runs) {

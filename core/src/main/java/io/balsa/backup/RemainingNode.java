@@ -65,7 +65,7 @@ public record RemainingNode(
     static RemainingNode read(final Disk disk, final Path directory, final LongConsumer progress) {
         final StorageIdentity identity = DirectoryInspector.identityOf(disk, directory);
         // Read the log before the snapshots. A running node publishes a snapshot before it removes the entries that the
-        // snapshot covers. So in this order, no entry is missed.
+        // snapshot covers. With this order of reading, no entry is missed.
         final DirectoryInspection found = DirectoryInspector.inspect(
                 disk, directory, () -> newest(snapshots(disk, directory, identity, progress)), progress);
         final List<SnapshotFile> snapshots = snapshots(disk, directory, identity, progress);
@@ -133,7 +133,7 @@ public record RemainingNode(
         return whole;
     }
 
-    /** Returns the last entry in the newest snapshot. */
+    /** Returns the index and term of the last entry that the newest snapshot covers. */
     NewestSnapshot newestSnapshot() {
         return newest(snapshots);
     }

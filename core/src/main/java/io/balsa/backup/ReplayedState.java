@@ -45,7 +45,7 @@ public final class ReplayedState implements AutoCloseable {
         return replay.appliedIndex();
     }
 
-    /** Returns the time of the last entry, in milliseconds since 1970. Returns 0 if the state machine has not used the clock. */
+    /** Returns the cluster's time at the last entry, in milliseconds since 1970. Returns 0 if the state machine has not used the clock. */
     public long timeMs() {
         return replay.timeMs();
     }
@@ -95,7 +95,7 @@ public final class ReplayedState implements AutoCloseable {
     }
 
     private SnapshotFile write(final SnapshotStore store) throws IOException {
-        // A restored cluster gets other members, so the backup names only the node that the state comes from.
+        // A restored cluster gets new members, so the backup lists only one member: the node that the state comes from.
         final AppliedSnapshot state = replay.beginSnapshot(
                 store.nextHead(replay.appliedIndex(), replay.appliedTerm(), Membership.ofVoters(writer.nodeId())));
         if (state == null) {

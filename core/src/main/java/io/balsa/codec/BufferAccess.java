@@ -3,7 +3,7 @@ package io.balsa.codec;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Checks that the JVM allows access to buffers, which needs a flag.
+ * Checks that the JVM allows access to buffers. This access needs a flag on the JVM's command line.
  *
  * <p>Threading: any thread.
  */
@@ -13,8 +13,8 @@ public final class BufferAccess {
     private BufferAccess() {}
 
     /**
-     * Creates a buffer as a test. Nodes and clients call this method first. If the flag is missing, the user then gets a message that names
-     * the flag. Otherwise the error would only name internal classes of the JDK.
+     * Creates a buffer as a test. Nodes and clients call this method while they are created. If the flag is missing, the user then gets
+     * a message that names the flag. Otherwise the error would only name internal classes of the JDK.
      *
      * @throws IllegalStateException if the JVM was started without the flag; the message names it
      */

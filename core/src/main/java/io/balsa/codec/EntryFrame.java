@@ -73,7 +73,7 @@ public final class EntryFrame {
         return length / ALIGNMENT * ALIGNMENT - SEAL_LENGTH - HEADER_LENGTH;
     }
 
-    /** Returns the distance in bytes to the next frame, from a frame with this length field. */
+    /** Returns the distance in bytes from the start of a frame with this length field to the start of the next frame. */
     public static int align(final int frameLength) {
         return BitUtil.align(frameLength + SEAL_LENGTH, ALIGNMENT);
     }
@@ -119,7 +119,7 @@ public final class EntryFrame {
             final long index,
             final int type) {
         final int end = offset + alignedLength(payloadLength);
-        // Zero the padding. These two writes also zero bytes next to the padding, which are overwritten later.
+        // Zero the padding. The two writes also clear some bytes next to the padding; these get their values later.
         buffer.putInt(end - Long.BYTES - Integer.BYTES, 0);
         buffer.putLong(end - Long.BYTES, 0);
         buffer.putInt(offset + LENGTH_OFFSET, HEADER_LENGTH + payloadLength, BYTE_ORDER);
@@ -139,8 +139,8 @@ public final class EntryFrame {
     }
 
     /**
-     * Returns the length field of the frame at {@code offset}. Returns {@link #INVALID} if it is too small, or if the frame would not end
-     * within the available bytes. The content may still be damaged.
+     * Returns the length field of the frame at {@code offset}. Returns {@link #INVALID} if that length is too small, or if the frame would
+     * not end within the available bytes. The content may still be damaged.
      *
      * @param availableLength number of readable bytes from {@code offset} on
      */

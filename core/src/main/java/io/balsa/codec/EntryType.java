@@ -18,7 +18,7 @@ public final class EntryType {
     public static final int SESSION_CLOSE = 5;
     /**
      * Activates a newer command version. The leader writes this entry only when every member can apply that version. A node of Balsa's
-     * first release does not know this type, and stops at this entry. So it never misinterprets the later commands.
+     * first release does not know this type, and stops at this entry. So that node never misinterprets the later commands.
      */
     public static final int VERSION = 6;
     /**

@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * The layout of events in an answer of a node to its client.
+ * The layout of the events in an answer that a node sends to a client.
  *
  * <pre>
  *   0              8              16        20
@@ -15,7 +15,7 @@ import org.agrona.MutableDirectBuffer;
  * </pre>
  *
  * <p>All fields are little endian. The answer covers all events up to the number in its first field. If one of these events is missing in
- * the answer, the node no longer has it.
+ * the answer, the node no longer has that event.
  *
  * <p>Threading: stateless.
  */
@@ -45,7 +45,7 @@ public final class EventBatch {
         return buffer.getLong(offset, ORDER);
     }
 
-    /** Writes number and length of an event. Returns the offset for its bytes. */
+    /** Writes number and length of an event. Returns the offset at which the caller writes the event's bytes. */
     public static int putHead(final MutableDirectBuffer answer, final int offset, final long number, final int length) {
         answer.putLong(offset, number, ORDER);
         answer.putInt(offset + LENGTH_OFFSET, length, ORDER);

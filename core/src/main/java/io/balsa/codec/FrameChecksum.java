@@ -16,8 +16,8 @@ public final class FrameChecksum {
     private static final ByteBuffer NONE = ByteBuffer.allocateDirect(0);
 
     /**
-     * Bytes that are not in the processor's cache are faster to check in pieces of this length. For longer ranges, the JDK reads from three
-     * positions at once, which are 640 or 2,048 bytes apart. The processor's prefetching then works poorly.
+     * Length of the pieces for bytes that are not in the processor's cache. Checking such bytes in pieces is faster. For longer ranges, the
+     * JDK reads from three positions at once, which are 640 or 2,048 bytes apart. The processor's prefetching then works poorly.
      */
     private static final int COLD_PIECE_LENGTH = 1536;
 

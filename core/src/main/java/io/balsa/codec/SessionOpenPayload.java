@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes two parts of a {@code SessionOpenEntry} that Balsa's first release did not write. The limit for the size of responses
- * is at the end of the SBE block (the fixed-length fields). The owner of the session follows the block. A session without an owner has no
- * bytes after the block.
+ * is at the end of the SBE block (the fixed-length fields). The name of the session's owner is stored after the block. A session without an
+ * owner has no bytes after the block.
  *
  * <pre>
  *   | message header | block ... maxResponseBytes | length, 1 byte | owner, UTF-8 ... |
@@ -40,7 +40,7 @@ public final class SessionOpenPayload {
     private SessionOpenPayload() {}
 
     /**
-     * Writes the owner after the block, and returns the offset after it.
+     * Writes the owner after the block, and returns the offset after the owner.
      *
      * @param owner name of the owner, null for none; otherwise at most {@link #MAX_OWNER_LENGTH} bytes
      */
@@ -78,7 +78,7 @@ public final class SessionOpenPayload {
     }
 
     /**
-     * Returns the limit for responses from this entry on, in bytes.
+     * Returns the size limit for responses, in bytes, that applies from this entry on.
      *
      * @param header header of the entry
      * @return negative if the limit is {@link #conditional}, 0 if the entry has no limit

@@ -8,8 +8,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A message of the storage schema in a file. It fits into one sector, so it is either written completely or found to be damaged. It starts
- * with the same header as a message on a connection.
+ * A message of the storage schema in a file. It fits into one sector, so it is either written completely, or a reader detects that it is
+ * damaged. It starts with the same header as a message on a connection.
  *
  * <pre>
  *   0        4        8                16                        512
@@ -57,7 +57,7 @@ public final class StoredRecord {
         buffer.putBytes(0, source, offset, LENGTH);
     }
 
-    /** Returns whether all bytes are zero, so that nothing was ever written. */
+    /** Returns whether all bytes are zero, which means that nothing was ever written. */
     public boolean isZero() {
         for (int i = 0; i < LENGTH; i += Long.BYTES) {
             if (buffer.getLong(i) != 0) {

@@ -18,8 +18,9 @@ import org.agrona.MutableDirectBuffer;
  *   +--------+----------------+
  * </pre>
  *
- * <p>The <em>stamp</em> is a random number that identifies the leader's process. The previous stamp is the stamp of the previous term in
- * this leader's log. Both stamps fit into the padding of an empty frame, so a node with a full disk still accepts the entry.
+ * <p>The <em>stamp</em> is a random number that identifies the leader's process. The <em>previous stamp</em> is the stamp that this
+ * leader's log contains for the previous term. Both stamps fit into the padding of an empty frame, so a node with a full disk still accepts
+ * the entry.
  *
  * <p>Threading: stateless. Allocates memory only for an origin. Ownership: buffers are borrowed for the call.
  */

@@ -40,7 +40,7 @@ public final class WireFrame {
     }
 
     /**
-     * Writes length and checksum before a message that starts at {@code offset + HEADER_LENGTH}.
+     * Writes the length and the checksum in front of a message that starts at {@code offset + HEADER_LENGTH}.
      *
      * @param coveredLength number of bytes after the header that the checksum covers
      * @param trailingLength number of bytes of entry frames that follow, 0 for any other message

@@ -94,7 +94,7 @@ final class ChannelFile implements DiskFile {
         synchronized (zeroes) {
             for (long to = position; to < end; to += zeroes.limit()) {
                 // Write whole pages, except at the two ends of the range. For a partial page, the system would first
-                // read the rest of the page, and that may be unreadable.
+                // read the rest of the page, and the page may be unreadable.
                 zeroes.position(0).limit((int) Math.min(ZEROES_PER_WRITE - to % ZEROES_PER_WRITE, end - to));
                 write(to, zeroes);
             }
@@ -175,8 +175,8 @@ final class ChannelFile implements DiskFile {
     }
 
     /**
-     * Checks whether a disk is full. It uses the free space, because Java does not provide error codes, and error texts are in the user's
-     * language. A read-only file system and special ones such as {@code /proc} have no free space either, but they are not full.
+     * Checks whether a disk is full. Decides by the amount of free space, because Java does not provide error codes, and error texts are in
+     * the user's language. A read-only file system and special ones such as {@code /proc} have no free space either, but they are not full.
      */
     private static boolean isFull(final Path path) {
         Path existing = path.toAbsolutePath();

@@ -95,7 +95,7 @@ public interface Disk {
     }
 
     /**
-     * Returns a supplier of the free space of the file system with this directory, in bytes; {@link Long#MAX_VALUE} if it is not known. Any
+     * Returns a function that reports the free bytes on this directory's file system, or {@link Long#MAX_VALUE} if they are not known. Any
      * thread may call the function.
      */
     default LongSupplier freeBytes(final Path directory) {
@@ -104,7 +104,7 @@ public interface Disk {
 
     /**
      * Returns a function that says how many existing bytes in this directory can still be overwritten. It returns {@link Long#MAX_VALUE} if
-     * the file system needs no free space for that.
+     * the file system needs no free space for overwriting.
      */
     default LongSupplier roomToOverwrite(final Path directory) throws IOException {
         return () -> Long.MAX_VALUE;

@@ -26,7 +26,7 @@ public interface DiskFile extends AutoCloseable {
     /**
      * Reads from {@code position} until the buffer is full.
      *
-     * @throws IOException also if the file ends too early
+     * @throws IOException if the read fails, or if the file ends before the buffer is full
      */
     void read(long position, ByteBuffer destination) throws IOException;
 

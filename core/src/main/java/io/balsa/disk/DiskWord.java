@@ -12,7 +12,7 @@ import java.io.IOException;
  * <p>Threading: one caller at a time. Errors: an {@link IOException} that names the file.
  */
 public interface DiskWord extends AutoCloseable {
-    /** Sets the 8 bytes, in little endian order. */
+    /** Sets the 8 bytes, in little-endian order. */
     void set(long value) throws IOException;
 
     /** Releases the memory of the word without syncing the file. */

@@ -38,8 +38,8 @@ public final class FileDisk implements Disk {
     private static final Set<String> COPYING_FILE_SYSTEMS = Set.of("btrfs", "zfs", "bcachefs");
 
     /**
-     * File offset of the byte that the next shared lock covers. Each reader that protects a file locks a different byte. Java does not let
-     * a process hold two locks on the same byte, not even shared ones. The locked byte does not have to exist.
+     * File offset of the byte that the next shared lock will cover. Each reader that protects a file locks a different byte. Java does not
+     * let a process hold two locks on the same byte, not even shared ones. The locked byte does not have to exist.
      */
     private static final AtomicLong NEXT_KEPT = new AtomicLong();
 
@@ -137,7 +137,7 @@ public final class FileDisk implements Disk {
         return otherNames(file) > 0;
     }
 
-    /** Returns the number of other names that the file has, or -1 if the system does not provide it. */
+    /** Returns the number of other names that the file has, or -1 if the system does not report that number. */
     private static int otherNames(final Path file) throws IOException {
         try {
             return (int) Files.getAttribute(file, "unix:nlink") - 1;
@@ -147,7 +147,7 @@ public final class FileDisk implements Disk {
     }
 
     /**
-     * Locks a part of the file until the channel is closed. Returns false if another lock prevents it. If the file system does not support
+     * Locks a part of the file until the channel is closed. Returns false if a conflicting lock exists. If the file system does not support
      * locks, a shared lock counts as successful. This is safe because a process truncates a file only after it got an exclusive lock.
      */
     private static boolean tryLock(
@@ -198,8 +198,8 @@ public final class FileDisk implements Disk {
     }
 
     /**
-     * Returns the type of the file system, or an empty text if the process cannot see the mount. This can happen if the process has another
-     * root directory.
+     * Returns the type of the file system, or an empty string if the process cannot see the mount. This can happen if the process has
+     * another root directory.
      */
     private static String typeOf(final Path directory) {
         try {

@@ -31,7 +31,7 @@ public final class PathText {
     }
 
     /**
-     * Checks that Java can use the name of the working directory. If it cannot, even the logger of Java fails.
+     * Checks that Java can use the name of the working directory. If Java cannot use it, even Java's own logger fails.
      *
      * @throws IllegalArgumentException if Java cannot encode the name; the message says what to do
      */

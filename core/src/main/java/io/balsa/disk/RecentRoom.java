@@ -4,7 +4,7 @@ import java.util.function.LongSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The free space of a file system, read at most every {@link #GOOD_NS}. The leader checks the free space before each command, and some file
+ * Caches the free space of a file system for {@link #GOOD_NS}. The leader checks the free space before each command, and some file
  * systems, such as btrfs, are slow to report it.
  *
  * <p>Threading: one owner.

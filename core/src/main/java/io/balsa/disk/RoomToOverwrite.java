@@ -38,8 +38,8 @@ public final class RoomToOverwrite {
     }
 
     /**
-     * Limits the length of new files, because other files need the rest of the space. The function returns the limit in bytes. By default,
-     * there is no limit. Any thread may call this.
+     * Limits the length of new files, because other files need the rest of the space. The given function returns the limit in bytes. By
+     * default, there is no limit. Any thread may call this.
      */
     public void limitNewFiles(final LongSupplier newMostNewBytes) {
         mostNewBytes = newMostNewBytes;

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory cannot be used, or can no longer be used. It may be damaged, belong to another node or be on a full disk. Or a read,
- * write or sync has failed.
+ * The data directory cannot be used, or can no longer be used. The directory may be damaged, belong to another node or be on a full disk.
+ * Or a read, write or sync has failed.
  *
  * <p>The message is one line. It names file, offset, expected value and found value if they are known, and says what to do.
  */
@@ -36,14 +36,17 @@ public final class StorageException extends RuntimeException {
     }
 
     /**
-     * Returns the description of the damage without the advice for the operator of a node. This is useful for files that do not belong to a
-     * node. If the exception is not about damage, returns the whole message.
+     * Returns the description of the damage and omits the advice, which is meant for the operator of a node. This is useful for files that
+     * do not belong to a node. If the exception is not about damage, returns the whole message.
      */
     public String finding() {
         return finding;
     }
 
-    /** Returns whether bytes or files are lost. False if they are only inaccessible, belong to another node or have another version. */
+    /**
+     * Returns whether bytes or files are lost. Returns false if the files are only inaccessible, belong to another node or have another
+     * version.
+     */
     public boolean isDamage() {
         return damage;
     }

@@ -1,5 +1,5 @@
 /**
- * Contains all access to the file system. The rest of Balsa uses files only through {@link io.balsa.disk.Disk}.
+ * Contains all code that accesses the file system. The rest of Balsa uses files only through {@link io.balsa.disk.Disk}.
  *
  * <p>{@link io.balsa.disk.FileDisk} is the real implementation. The interface is small, so that tests can replace it with a simulated disk.
  * The simulated disk can lose unsynced bytes, write only a part of them, or become full.

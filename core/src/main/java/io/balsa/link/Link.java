@@ -11,8 +11,8 @@ import java.nio.channels.ByteChannel;
  */
 public interface Link extends ByteChannel {
     /**
-     * Sets the operations that the owner waits for. Its thread is woken as soon as one of them is possible, or immediately if one is
-     * already possible.
+     * Sets the operations that the owner waits for. The owner's thread is woken as soon as one of these operations is possible, or
+     * immediately if one is already possible.
      *
      * @param operations a sum of {@link java.nio.channels.SelectionKey#OP_READ} and {@link java.nio.channels.SelectionKey#OP_WRITE}
      */

@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 
 /**
- * The host and one port of a cluster member.
+ * The host of a cluster member, and one of the member's ports.
  *
  * @param host name or address; an IPv6 address is written in brackets
  * @param port the port, 1 to 65535
@@ -17,7 +17,7 @@ public record MemberAddress(String host, int port) {
      */
     private static final Pattern OF_NO_HOST = Pattern.compile("[\\s;=/]");
 
-    /** Matches the address format in a node's settings, which has two ports. */
+    /** Matches an address with two ports, which is the format in a node's settings. */
     private static final Pattern WITH_TWO_PORTS = Pattern.compile("([^:]+|\\[.*]):\\d+:\\d+");
 
     /** Matches a mistyped address, such as 10.0.0.300. Java would treat it as a host name and ask a name server. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Java caches the address of a name for 30 seconds, and a library must not change this JVM-wide setting. But a member may come back with
  * a new address. So after a failed connection, this class changes which letters of the name are in upper case (its <em>spelling</em>).
  * Java's cache does not contain the new spelling, so Java asks the name server again. The spelling changes once per second, to limit the
- * load of the name server.
+ * load on the name server.
  *
  * <p>Threading: one owner; the lookup threads notify the owner of results.
  */
@@ -84,8 +84,8 @@ public final class MemberLookup {
                 try {
                     lookup.complete(resolve(member, spelled == null ? member : spelled));
                 } finally {
-                    // If the resolver has thrown, report an unknown host; otherwise this call has no effect. The caller
-                    // tries again later.
+                    // If the resolver has thrown, report an unknown host, so that the caller tries again later. If the
+                    // lookup already has a result, this call has no effect.
                     lookup.complete(unknown);
                     onDone.run();
                 }

@@ -27,7 +27,7 @@ public final class ReceiveBuffer extends SocketBuffer {
     /** Number of bytes of a skipped frame that have not arrived yet. */
     private int toSkip;
 
-    /** Creates a buffer without memory. It cannot receive bytes before {@link #attach}. */
+    /** Creates a buffer without memory. It cannot receive bytes before a call of {@link #attach}. */
     public ReceiveBuffer() {}
 
     /** Creates a buffer and allocates its memory. */
@@ -94,7 +94,7 @@ public final class ReceiveBuffer extends SocketBuffer {
         return tail - head;
     }
 
-    /** Consumes a frame of {@code length} bytes; it stays readable until the next {@link #fill}. */
+    /** Consumes a frame of {@code length} bytes; the frame stays readable until the next {@link #fill}. */
     public void consume(final int length) {
         head += length;
     }

@@ -18,7 +18,7 @@ public final class SendBuffer extends SocketBuffer {
 
     private final FrameChecksum checksum = new FrameChecksum();
 
-    /** Creates a buffer without memory. It has no room before {@link #attach}. */
+    /** Creates a buffer without memory. It cannot hold frames before a call of {@link #attach}. */
     public SendBuffer() {}
 
     /** Creates a buffer and allocates its memory. */
@@ -53,7 +53,7 @@ public final class SendBuffer extends SocketBuffer {
 
     /**
      * Adds the frame that was written at the offset from {@link #claim}. Writes its length and checksum. {@code length} may be less than
-     * was claimed.
+     * the claimed length.
      */
     public void commit(final int length) {
         if (hasChecksums) {

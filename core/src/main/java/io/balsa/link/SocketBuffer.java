@@ -18,7 +18,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * while the buffer has bytes in use.
  */
 public abstract class SocketBuffer {
-    /** Limit for one read or write with heap memory: the JDK copies these bytes through a temporary direct buffer of the same size. */
+    /**
+     * Maximum bytes per read or write if the memory is on the heap. The JDK copies these bytes through a temporary direct buffer of the
+     * same size.
+     */
     private static final int MOST_HEAP_BYTES_AT_ONCE = 64 * 1024;
 
     private static final ByteBuffer NO_MEMORY = ByteBuffer.allocateDirect(0);
@@ -51,7 +54,7 @@ public abstract class SocketBuffer {
         clear();
     }
 
-    /** Removes and returns the memory; all bytes in it are lost. */
+    /** Removes the memory from this buffer and returns it; the bytes in use are discarded. */
     public ByteBuffer detach() {
         final ByteBuffer memory = bytes;
         attach(NO_MEMORY);

@@ -9,8 +9,8 @@ import java.nio.file.Path;
  * @param offset offset of the cut in the file, in bytes
  * @param length number of removed bytes: from the offset to the last written byte
  * @param lastIndex index of the last entry kept
- * @param durableIndex index of the last entry known to be durable, at most {@code lastIndex}. Entries after this index may still have been
- *     acknowledged; see {@link io.balsa.log}
+ * @param durableIndex index of the last entry known to be durable, at most {@code lastIndex}. Entries after this index may have
+ *     been acknowledged, too; see {@link io.balsa.log}
  * @param heldEntries whether the removed bytes contained complete entries
  */
 public record CutTail(Path file, int offset, int length, long lastIndex, long durableIndex, boolean heldEntries) {}

@@ -27,7 +27,7 @@ import org.agrona.CloseHelper;
  *   membership       the index of the last membership that took effect, see {@link IndexMark}
  *   peers            the last known log index of each other member, see {@link PeerIndexFile}
  *   addresses        the addresses that the members announced; written by the package node; may be missing
- *   origin           where the log began, see {@link LogOrigin}
+ *   origin           the random number that identifies the cluster's log, see {@link LogOrigin}
  *   log/marker       which segments belong to the log, and up to which index they are durable
  *   log/*.log        segments 0000000001.log, 0000000002.log, ..., see {@link SegmentedLog}
  *   log/damaged-n/   the data that repair number n removed, see {@link LogRepair}
@@ -52,8 +52,8 @@ public final class DataDirectory implements AutoCloseable {
     private final DiskLock lock;
     private final StorageIdentity identity;
     /**
-     * The files of this mark and of {@code membershipMark} stay open. All nodes write the membership mark when they apply the same log
-     * entry. If the file were opened only then, a lack of file descriptors could stop the whole cluster.
+     * The files of {@code catchUpMark} and {@code membershipMark} stay open. All nodes write the membership mark when they apply
+     * the same log entry. If the file were opened only then, a lack of file descriptors could stop the whole cluster.
      */
     private final IndexMark.Writer catchUpMark;
 
@@ -82,8 +82,8 @@ public final class DataDirectory implements AutoCloseable {
      * @param path the directory; missing parent directories are created, too
      * @param newIncarnation random number for a new directory
      * @param firstMembers first members of the cluster, in ascending order; empty if not known here
-     * @throws StorageException if the directory is in use, damaged, not writable or full. Also if its node id, cluster id or first members
-     *     differ from the arguments
+     * @throws StorageException if the directory is in use, damaged, not writable or full. Also thrown if its node id, cluster id or
+     *     first members differ from the arguments
      */
     public static DataDirectory open(
             final Disk disk,

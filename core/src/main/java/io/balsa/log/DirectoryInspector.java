@@ -56,7 +56,7 @@ public final class DirectoryInspector {
      * Inspects a data directory.
      *
      * @param newestSnapshot called if the manifest of the log is lost
-     * @param progress gets the number of bytes read from the log after each file
+     * @param progress called after each log file, with the number of bytes read
      */
     public static DirectoryInspection inspect(
             final Disk disk,
@@ -98,8 +98,8 @@ public final class DirectoryInspector {
     }
 
     /**
-     * Inspects a damaged log in the same way as a repair: damage is ignored if the newest snapshot covers the damaged entries. The log then
-     * begins after the damage.
+     * Inspects a damaged log in the same way as a repair: damage is ignored if the newest snapshot covers the damaged entries. The result
+     * then describes a log that begins after the damage.
      */
     public static LogInspection inspectBehind(final Disk disk, final Path directory, final NewestSnapshot snapshot) {
         return LogInspector.inspectBehind(
@@ -115,7 +115,10 @@ public final class DirectoryInspector {
         }
     }
 
-    /** Returns the term of an entry, 0 if the log does not contain it. The index may also be the one just before the log's first entry. */
+    /**
+     * Returns the term of an entry, or 0 if the log does not contain the entry. The index may also be the one just before the log's
+     * first entry.
+     */
     public static long termAt(final Disk disk, final LogInspection log, final long index) {
         if (index == log.baseIndex()) {
             return log.baseTerm();

@@ -32,7 +32,7 @@ final class DirectoryOwner {
                         + "; name another directory or correct the cluster id");
     }
 
-    /** Returns the exception for a full node that opens the directory of a witness, or the reverse. */
+    /** Returns the exception for a full node that opens a witness's directory, or a witness that opens a full node's directory. */
     static StorageException otherKind(final Path path, final boolean isOfWitness) {
         return new StorageException((isOfWitness
                         ? "data directory belongs to a witness, and contains no data: path=" + path + "; set witness=1"

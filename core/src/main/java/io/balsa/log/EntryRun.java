@@ -25,7 +25,8 @@ public final class EntryRun {
 
     /**
      * @param previousTerm term of the entry before the first one. If that term is lost through damage, pass the term of the first entry.
-     * This is safe: if another log has that term at the previous index, its entry and the first entry of this run are from the same leader
+     * This is safe: if the previous entry has that term in another log, then the same leader created it and the first entry of this
+     * run
      */
     EntryRun(final Path file, final long previousTerm) {
         this.file = file;

@@ -88,8 +88,8 @@ public final class HardStateFile implements AutoCloseable {
         if (!found) {
             throw Damage.at(file.path(), 0, "a term and a vote", "two slots that fail their checksums");
         }
-        // Write both slots again. This replaces a damaged or older slot. It also makes the state durable, in case it
-        // was only in the page cache.
+        // Write both slots again. This replaces a damaged or older slot. It also makes the state durable, which may
+        // have been only in the page cache.
         sequence++;
         force();
     }
@@ -171,7 +171,7 @@ public final class HardStateFile implements AutoCloseable {
         }
     }
 
-    /** Makes the stored state durable. Does nothing if it already is. Blocks until the disk has written it. */
+    /** Makes the stored state durable. Blocks until the disk has written the state. Does nothing if the state is already durable. */
     public synchronized void force() {
         final StorageException cause = failure;
         if (cause != null) {

@@ -26,8 +26,8 @@ record IdentityFile(StorageIdentity identity, boolean complete, int[] firstMembe
     private static final String NAME = "node.id";
 
     /**
-     * The bit of the format version that stores {@link #isWitness}. Older releases reject a directory with this bit, but they would ignore
-     * a new field.
+     * The bit of the format version that stores {@link #isWitness}. A version bit is used because older releases then reject the directory.
+     * They would ignore a new field.
      */
     private static final int WITNESS = 1 << 14;
 

@@ -65,7 +65,7 @@ final class IndexMark {
         }
     }
 
-    /** Opens the file and durably sets the mark without a term. */
+    /** Opens the file and durably sets the mark. Stores only the index, not the term of its entry. */
     void write(final Disk disk, final Path directory, final StorageIdentity identity, final long untilIndex)
             throws IOException {
         try (Writer writer = openToWrite(disk, directory, identity)) {

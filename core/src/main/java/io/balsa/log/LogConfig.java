@@ -4,13 +4,13 @@ package io.balsa.log;
  * Sizes of the log.
  *
  * @param segmentBytes size of a segment file, from {@link #MIN_SEGMENT_BYTES} to {@link #MAX_SEGMENT_BYTES}, a multiple of
- *     {@link SegmentLayout#PAGE_LENGTH}. Existing segments of another size stay readable. Recovery at the start needs memory for two
- *     segments
- * @param bufferBytes size of the memory for appended entries that are not written yet, at least {@link #MIN_BUFFER_BYTES}. It grows
- *     for a longer entry. It should hold all entries that are appended during one sync
+ *     {@link SegmentLayout#PAGE_LENGTH}. Existing segments of another size stay readable. When the node starts, recovery needs memory for
+ *     two segments
+ * @param bufferBytes size of the memory for appended entries that are not written yet, at least {@link #MIN_BUFFER_BYTES}. The memory grows
+ *     if a single entry does not fit. It should hold all entries that are appended during one sync
  * @param maxMappedSegments maximum number of segments that stay open and mapped, at least {@link #MIN_MAPPED_SEGMENTS}. Other segments are
- *     opened when they are read. The limit may be exceeded while readers use more segments. The offset index needs memory for all segments,
- *     mapped or not: 0.02% of their size
+ *     opened when they are read. The limit may be exceeded while readers are using more segments than that. The offset index needs memory
+ *     for all segments, mapped or not: 0.02% of their size
  */
 public record LogConfig(int segmentBytes, int bufferBytes, int maxMappedSegments) {
     /** Smallest segment: its header and room for a few entries. */

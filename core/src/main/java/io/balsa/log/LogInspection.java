@@ -39,7 +39,7 @@ public record LogInspection(
         return null;
     }
 
-    /** Returns the first damaged or missing segment that has lost entries or may have lost some; null if there is none. */
+    /** Returns the first damaged or missing segment in which entries are lost or may be lost; null if there is none. */
     @Nullable
     SegmentReport firstLossy() {
         for (int i = 0; i < segments.size(); i++) {

@@ -74,7 +74,7 @@ public final class LogInspector {
      * Inspects a log.
      *
      * @param newestSnapshot called if the manifest is lost
-     * @param progress gets the length of each file after it was read
+     * @param progress called after each file is read, with the length of that file
      */
     static LogInspection inspect(
             final Disk disk,
@@ -181,7 +181,7 @@ public final class LogInspector {
         if (!disk.isDirectory(directory)) {
             throw Damage.missing(directory, "nothing");
         }
-        // Read the manifest before the segments, so that they contain all entries that it records as durable.
+        // Read the manifest before the segments, so that the segments contain all entries that it records as durable.
         readManifest();
         final List<Path> files = disk.list(directory).stream()
                 .filter(file -> SegmentLayout.sequence(file.getFileName().toString()) >= 0)
@@ -198,7 +198,7 @@ public final class LogInspector {
                     SegmentLayout.sequence(files.get(i).getFileName().toString());
             while (sequence > expected) {
                 reportMissing(expected);
-                // If the gap is after the last segment that the manifest lists, report only its first missing file.
+                // For a gap after the last segment that the manifest lists, report only the first missing file.
                 expected = expected > lastSegment ? sequence : expected + 1;
             }
             inspect(files.get(i), sequence, i == files.size() - 1);

@@ -66,7 +66,7 @@ final class LogManifest implements AutoCloseable {
     private long durableIndex;
     /** The {@link #durableIndex} stored in the slots. */
     private long storedIndex;
-    /** The {@link #firstSegment} stored in the slots. The two differ after a failed write. */
+    /** The {@link #firstSegment} stored in the slots. It differs from {@code firstSegment} after a failed write. */
     private long storedFirstSegment;
 
     private final UnsafeBuffer noteSource = new UnsafeBuffer(ByteBuffer.allocateDirect(2 * Long.BYTES));
@@ -242,7 +242,7 @@ final class LogManifest implements AutoCloseable {
         noteSource.putLong(Long.BYTES, index, ByteOrder.LITTLE_ENDIAN);
         final long checksum = noteChecksum.compute(noteSource, 0, noteSource.capacity());
         // The difference index - storedIndex always fits into 32 bits. The slots are written for each new segment, and
-        // one segment cannot hold that many entries.
+        // one segment holds fewer than 2^32 entries.
         return (checksum << Integer.SIZE) | ((index - storedIndex) & RISE_MASK);
     }
 
@@ -250,8 +250,8 @@ final class LogManifest implements AutoCloseable {
      * Syncs the manifest, so that its record of the last durable entry survives a power cut. One caller at a time. The call does not delay
      * syncs of the log.
      *
-     * @throws IOException also if the file was deleted or moved. The node could continue to write, but would not find anything at its next
-     *     start
+     * @throws IOException if the sync fails, or if the file was deleted or moved. In the second case, the node could still write, but would
+     *     not find its data at its next start
      */
     void checkpoint() throws IOException {
         if (!disk.exists(file.path())) {
@@ -276,7 +276,7 @@ final class LogManifest implements AutoCloseable {
     }
 
     /**
-     * Durably records that the log begins at a later segment. Does nothing if it already does.
+     * Durably records that the log begins at a later segment. Does nothing if the log already begins there.
      *
      * @param index index of the entry before the segment's first one
      * @param term term of that entry
@@ -332,8 +332,8 @@ final class LogManifest implements AutoCloseable {
         storedIndex = durableIndex;
         do {
             sequence++;
-            // Skip a sequence number with which the old word in the file would look current. Such a number can exist if
-            // the disk lost a confirmed write of the slots.
+            // Skip any sequence number that would make the file's old 8-byte word look valid. Such a number can exist
+            // if the disk lost a confirmed write of the slots.
         } while (isOfNow(foundWord));
         encode();
         file.writeBoth(record);

@@ -12,7 +12,7 @@ import org.agrona.MutableDirectBuffer;
  * Keeps the {@link Origin} of this node's log. The origin is first written to the log. Once it is committed, it is also stored in a
  * separate file.
  *
- * <p>If the log of a leader has no origin, the leader writes a new origin into the first entry of its term. Until that entry is committed,
+ * <p>If a leader's log has no origin, the leader writes a new origin into the first entry of its term. Until that entry is committed,
  * another leader may replace the entry and its origin. After the commit, every log of the cluster has this origin permanently.
  *
  * <p>If nothing is synced ({@link SyncPolicy#NEVER}), a power cut can remove the entry from all logs. A leader that knows the origin then
@@ -114,14 +114,14 @@ public final class LogOrigin {
         return isCommitted;
     }
 
-    /** Returns the number of the origin if it is committed, otherwise 0. Any thread. */
+    /** Returns the origin's random number if the origin is committed, otherwise 0. Any thread. */
     public long committedNumber() {
         return committedNumber;
     }
 
     /**
-     * Returns the last index of the deleted entries that may have contained an unknown origin, 0 for none. The result is valid only while
-     * this node knows no origin.
+     * Returns the highest index of a deleted entry that may have contained an unknown origin, 0 for none. The result is valid only
+     * while this node knows no origin.
      */
     public long unseenIndex() {
         return unseenIndex;
@@ -212,10 +212,10 @@ public final class LogOrigin {
     }
 
     /**
-     * Returns whether the origin of a member's log differs from the origin of the snapshot that this node is receiving. Any member with the
-     * same origin may send that snapshot, or a different snapshot.
+     * Returns whether the origin of a member's log differs from the origin of the snapshot that this node is receiving. If the origins are
+     * equal, that member may send the same snapshot or a different one.
      *
-     * @param members committed origin of the member's log, or {@link Origin#NONE}; the result is then false
+     * @param members committed origin of the member's log, or {@link Origin#NONE}, for which the result is false
      */
     public boolean isOtherThanAwaited(final Origin members) {
         return members.isKnown() && noted.isKnown() && members.number() != noted.number();

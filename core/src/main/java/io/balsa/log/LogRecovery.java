@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the segments of a log after it was closed or after a crash, and prepares them for new entries.
  *
- * <p>Every entry is verified: the frame is complete, the checksum matches, the index is one above the last, and the term is not lower.
- * Invalid bytes are one of two things:
+ * <p>Every entry is verified: the frame is complete, the checksum matches, the index is the previous entry's index plus 1, and the term
+ * does not decrease. Invalid bytes are one of two things:
  *
  * <ul>
  *   <li>A <em>torn tail</em>: bytes that were being written when the node stopped, and were never acknowledged. They can only be at the end
@@ -60,7 +60,7 @@ final class LogRecovery {
     private @Nullable SegmentAllocator allocator;
     private @Nullable RoomToOverwrite roomToOverwrite;
     private long durableIndex;
-    /** End of the entries up to {@link #durableIndex} in the last scanned segment. */
+    /** Offset in the last scanned segment at which the entries up to {@link #durableIndex} end. */
     private int durableEnd = SegmentLayout.FRAMES_OFFSET;
 
     private long lastIndex;
@@ -290,8 +290,8 @@ final class LogRecovery {
             disk.delete(later.get(i));
         }
         if (!later.isEmpty()) {
-            // Keep the first later file for the spare: the cut segment may be nearly full, and the disk may have no
-            // space for a new file.
+            // Keep the first file after the cut segment, for use as the spare: the cut segment may be nearly full, and
+            // the disk may have no space for a new file.
             SuffixCut.keepOrDelete(
                     disk, later.get(0), directory.resolve(SegmentLayout.keptName(segment.sequence() + 1)));
         }
@@ -330,8 +330,8 @@ final class LogRecovery {
             TornTail.requireTorn(segment.path(), scan, dataEnd);
             final boolean heldEntries = TornTail.wholeEntryBehind(scan, dataEnd) != TornTail.NONE;
             entries.cutBehind(new CutTail(segment.path(), end, dataEnd - end, lastIndex, durableIndex, heldEntries));
-            // Remove the torn tail with a cut record, as in any other cut. If the sync of the zeroes fails, they are
-            // only in the page cache. The next start then finds the record and writes them again.
+            // Write a cut record before the torn tail is removed, as in any other cut. If the sync of the zeroes fails,
+            // they are only in the page cache. The next start then finds the record and writes them again.
             final SuffixCut cut = new SuffixCut(lastIndex + 1, end);
             cut.begin(segment);
             cut.finish(segment, dataEnd);

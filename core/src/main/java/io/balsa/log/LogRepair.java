@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Write the mark, unless no entry is lost.
- *   <li>Copy the damaged segments to {@code log/damaged-n}. Also move the removed segments there, from the last to the first.
+ *   <li>Copy the damaged segments to {@code log/damaged-n}. Move the segments that leave the log to the same directory, the last one first.
  *   <li>Replace each damaged segment with a new file that has the remaining entries, or is empty. Then update the manifest.
  * </ol>
  *
@@ -156,7 +156,7 @@ public final class LogRepair {
     }
 
     /**
-     * Returns whether the damage affects no entry that the log needs. The result is false without a manifest, because entries may then be
+     * Returns true if the damage affects no entry that the log needs. Returns false if the manifest is lost, because entries may then be
      * missing at the end of the log.
      */
     private static boolean isComplete(final LogInspection usable) {
@@ -203,7 +203,7 @@ public final class LogRepair {
         }
     }
 
-    /** Returns the highest index that may have been acknowledged, according to the manifest and the entries. */
+    /** Returns the highest index that the node may have acknowledged, according to the manifest and the entries. */
     static long highestIndex(final Disk disk, final LogInspection inspection) throws IOException {
         long highest = Math.max(inspection.durableIndex(), inspection.baseIndex());
         // Ignore indexes that are too high for this segment: they come from payloads that look like frames. If the

@@ -54,7 +54,7 @@ final class LogRoom {
                 && (tail.room() - reservedBytes >= frameBytes || hasSpare(frameBytes + LEAST_RESERVED_BYTES));
     }
 
-    /** Returns whether there is a spare, which a reset of the log needs as its first segment. May create a file. */
+    /** Returns whether there is a spare. A reset needs it as the first segment of the new log. May create a file. */
     boolean isForNewLog() {
         return hasSpare(0);
     }

@@ -62,12 +62,12 @@ final class LogSegment {
         open.unpin(file);
     }
 
-    /** Returns whether the segment is pinned. Once it is discarded and not pinned, it can never be pinned again. Any thread. */
+    /** Returns whether the segment is pinned. Once it is discarded and has no pins left, it can never be pinned again. Any thread. */
     boolean isPinned() {
         return open.isPinned(file);
     }
 
-    /** Permanently releases the memory and the file as soon as the segment is not pinned. */
+    /** Permanently releases the memory and the file. If the segment is pinned, this happens when the last pin is released. */
     void discard() {
         open.discard(file);
     }
@@ -78,7 +78,7 @@ final class LogSegment {
         previousTerm = termBefore;
     }
 
-    /** Sets the values of the header that recovery found. */
+    /** Initializes the segment from the header that recovery has read. */
     void recovered(final SegmentHeader header) {
         begin(header.firstIndex(), header.previousTerm());
         hasHeader = true;

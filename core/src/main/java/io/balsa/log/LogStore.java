@@ -22,7 +22,7 @@ public interface LogStore extends AutoCloseable {
     /** Returns the index of the newest entry, or {@link #baseIndex()} if the log is empty. */
     long lastIndex();
 
-    /** Returns the index of the entry before {@link #firstIndex()}, 0 if there was none. */
+    /** Returns the index of the entry before {@link #firstIndex()}, or 0 if there was none. */
     default long baseIndex() {
         return firstIndex() - 1;
     }
@@ -103,7 +103,7 @@ public interface LogStore extends AutoCloseable {
     /** Creates a cursor with its own position; it is closed together with the store. */
     LogCursor newCursor();
 
-    /** Makes every entry appended before this call durable. Blocks until the disk has written them. */
+    /** Makes every entry appended before this call durable. Blocks until the disk has written these entries. */
     void force();
 
     /**
@@ -129,8 +129,8 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Syncs the manifest, which records the last durable entry. After a power cut, recovery then knows for more entries that they cannot be
-     * torn. The thread that calls {@link #prepare} calls this periodically.
+     * Syncs the manifest, which records the last durable entry. After a power cut, recovery then knows that the entries up to that one
+     * cannot be torn. The thread that calls {@link #prepare} calls this periodically.
      */
     default void checkpoint() {}
 
@@ -161,7 +161,8 @@ public interface LogStore extends AutoCloseable {
     default void limitNewFiles(final LongSupplier mostBytes) {}
 
     /**
-     * Sets whether the log reuses the files of deleted entries, which is the default. Otherwise it soon deletes these files. Any thread.
+     * Sets whether the log reuses the files of deleted entries, which is the default. If reuse is off, the log soon deletes these files.
+     * Any thread.
      */
     default void reuseFiles(final boolean reuse) {}
 

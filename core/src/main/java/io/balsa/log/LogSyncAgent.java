@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>When {@link #completedSequence()} reaches {@code n}, everything stored and appended before {@code request(n)} is durable.
  *       {@link SyncPolicy} defines what durable means. The {@code wakeup} callback runs after that.
- *   <li>No request followed by a {@code wake} is missed. An idle thread first marks itself as idle and then checks for requests once more.
- *       The consensus thread first stores the request and then looks for idle threads. All these accesses are volatile.
+ *   <li>The agent never misses a request if {@code wake} is called after it. An idle thread first marks itself as idle and then checks for
+ *       requests once more. The consensus thread first stores the request and then looks for idle threads. All these accesses are volatile.
  *   <li>A request costs one volatile store. A {@code wake} costs a few volatile loads, and a system call only if a thread is parked.
  * </ul>
  *
- * <p>Any failed sync is final, even if a later one has already succeeded. The completed sequence no longer changes, {@link #failure()}
- * returns the cause, and the {@code wakeup} callback runs. A failed sync is never retried: the kernel may have dropped the data, and a
- * later sync would still succeed.
+ * <p>Any failed sync stops all further syncs, even if a later sync has already succeeded. The completed sequence no longer changes,
+ * {@link #failure()} returns the cause, and the {@code wakeup} callback runs. A failed sync is never retried: the kernel may have dropped
+ * the data, and a later sync would still succeed.
  */
 public final class LogSyncAgent implements Agent {
     /** Maximum number of concurrent syncs. In measurements, no disk was faster with a third one. */
@@ -201,7 +201,7 @@ public final class LogSyncAgent implements Agent {
         }
     }
 
-    /** Returns the last request that a new sync covers, or 0 if the other thread has already started one. */
+    /** Returns the last request that a new sync covers, or 0 after a failure or if a sync for that request has already started. */
     private synchronized long begin(final long startNs) {
         // Read the requested sequence before the sync starts: the sync does not cover requests that arrive later.
         final long sequence = requestedSequence;
@@ -241,7 +241,9 @@ public final class LogSyncAgent implements Agent {
         laterStartNs = 0;
     }
 
-    /** Returns the time, but never 0. The value 0 is reserved to mean that no sync is running. */
+    /**
+     * Returns {@code startNs} with its lowest bit set, so the result is never 0. The value 0 is reserved to mean that no sync is running.
+     */
     private static long noted(final long startNs) {
         return startNs | 1;
     }

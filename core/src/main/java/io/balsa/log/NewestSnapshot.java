@@ -63,8 +63,8 @@ public record NewestSnapshot(long index, long term) {
     }
 
     /**
-     * Removes all segments except the last one, to free space. First removes the entries from the snapshot's index on. Otherwise the
-     * remaining log could begin after the snapshot. After a crash, {@link #join} would reject that gap.
+     * Removes all segments except the last one, to free space. First removes the entries from the snapshot's index on. Otherwise a gap
+     * could remain between the snapshot and the rest of the log. After a crash, {@link #join} would reject that gap.
      */
     private void dropSegments(final SegmentedLog log) {
         dropFrom(Math.max(index, log.firstIndex()), log);

@@ -7,7 +7,7 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Stores the offsets of entries in one segment, about one for each {@value #STRIDE} bytes, in memory outside the heap.
+ * Stores the offsets of some entries of a segment, about one offset for each {@value #STRIDE} bytes, in memory outside the heap.
  *
  * <p>As long as the segment exists, the index needs 8 bytes per {@value #STRIDE} bytes of segment. That is 16 KiB for 64 MiB (0.02%). To
  * find an entry, the log does a binary search, with 11 steps for 64 MiB. It then follows the frames from the offset found. A cursor

@@ -8,8 +8,8 @@ import java.util.HexFormat;
  * were emptied.
  *
  * @param number the random number, 0 for none
- * @param index index of the entry, 0 without a number
- * @param term term of the entry, 0 without a number
+ * @param index index of the entry, 0 if there is no origin
+ * @param term term of the entry, 0 if there is no origin
  */
 public record Origin(long number, long index, long term) {
     /** No origin. */
@@ -20,7 +20,7 @@ public record Origin(long number, long index, long term) {
         return number != 0;
     }
 
-    /** Returns the number of an origin as text for users. */
+    /** Returns an origin's random number as text for users. */
     public static String text(final long number) {
         return number == 0 ? "none" : HexFormat.of().toHexDigits(number);
     }

@@ -16,8 +16,8 @@ import java.nio.file.Path;
  * The file {@code origin} in the data directory. It stores the committed {@link Origin} of the log, because the log may no longer contain
  * the entry with the origin.
  *
- * <p>Older releases ignore the file. They may leave an old file in place when they create a new data directory. So the file counts as empty
- * if it is damaged, missing or belongs to another directory. The next write replaces it.
+ * <p>Older releases ignore the file. They may leave the file of an earlier node in place when they create a new data directory. So the file
+ * counts as empty if it is damaged, missing or belongs to another directory. The next write replaces it.
  *
  * <p>Threading: immutable; one thread writes. Errors: {@link IOException}.
  *
@@ -45,7 +45,7 @@ record OriginMark(Origin origin, boolean isAwaited) {
         }
     }
 
-    /** Returns the stored mark, or one without an origin. */
+    /** Returns the stored mark. If no mark can be read, returns a mark without an origin. */
     static OriginMark read(final Disk disk, final Path directory, final StorageIdentity identity) {
         final Path path = pathIn(directory);
         try {
@@ -56,7 +56,7 @@ record OriginMark(Origin origin, boolean isAwaited) {
     }
 
     /**
-     * Returns the content of a file, or a mark without an origin if it is damaged.
+     * Returns the mark in a file. If the file is damaged, returns a mark without an origin.
      *
      * @throws IOException if the file cannot be opened; its content is then unknown
      */

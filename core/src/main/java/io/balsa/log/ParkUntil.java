@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * the idle thread first marks itself as idle and then checks for work once more.
  */
 final class ParkUntil implements IdleStrategy {
-    /** A parked thread checks this often whether the agent was closed. */
+    /** Interval at which a parked thread checks whether the agent was closed. */
     private static final long LONGEST_PARK_NS = 100_000_000L;
 
     private final BooleanSupplier hasWork;
@@ -22,7 +22,10 @@ final class ParkUntil implements IdleStrategy {
         this.hasWork = hasWork;
     }
 
-    /** Wakes the thread if it sleeps; returns whether it did. Costs a volatile load, and a system call only if the thread sleeps. */
+    /**
+     * Wakes the thread if it sleeps; returns whether the thread was woken. Costs a volatile load, and a system call only if the thread
+     * sleeps.
+     */
     boolean wake() {
         final Thread thread = parked;
         if (thread == null) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A missing, damaged or unreadable record means that the index is unknown, until the member reports it again.
  *
- * <p>The file is created with its first record. So a node starts without the file even if its disk is full.
+ * <p>The file is created with its first record. So a node that has no such file yet can start even if its disk is full.
  *
  * <p>Threading: one thread at a time. Errors: {@link StorageException}, and {@link IOException} for a failed write.
  */
@@ -64,7 +64,7 @@ public final class PeerIndexFile implements AutoCloseable {
         return new PeerIndexFile(disk, path, identity, disk.exists(path) ? disk.open(path) : null);
     }
 
-    /** Returns the highest stored index of all members, 0 for none. Reads the whole file if it exists, and does not change it. */
+    /** Returns the highest index that is stored for any member, 0 for none. Reads the whole file if it exists, and does not change it. */
     static long highestIndex(final Disk disk, final Path path, final StorageIdentity identity) throws IOException {
         if (!disk.exists(path)) {
             return 0;

@@ -11,7 +11,7 @@ import org.agrona.concurrent.NanoClock;
  * second saves the index of the last durable entry.
  *
  * <p>Threading: one thread calls {@link #doWork} and idles with {@link #idleStrategy}. Any thread calls {@link #wake} after entries were
- * written or removed. Errors: a failure is final, like every failure of the log.
+ * written or removed. Errors: after a failure, the log accepts no more work.
  */
 public final class SegmentAgent implements Agent {
     private static final long CHECKPOINT_NS = 1_000_000_000L;

@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: safe for all threads. The {@link SegmentAgent} calls {@link #step}, and the appender calls the other methods.
  */
 final class SegmentAllocator {
-    /** Fewest bytes that one step prepares: about one millisecond of work. A multiple of the {@link StaleSectors} work unit. */
+    /** Minimum bytes per step: about one millisecond of work. A multiple of the {@link StaleSectors} work unit. */
     private static final int LEAST_STEP_BYTES = 2 * StaleSectors.BYTES_PER_PAGE;
-    /** Most bytes that one step prepares: as many as the largest sync with default settings, so the spare keeps up under full load. */
+    /** Maximum bytes per step. Equals the largest sync with default settings, so the spare is ready in time under full load. */
     private static final int MOST_STEP_BYTES = LogConfig.DEFAULT_BUFFER_BYTES;
     /** Number of steps to skip after a failure. The pause lasts some seconds on an idle node, and less than a second under load. */
     private static final int STEPS_BEFORE_RETRY = 32;
@@ -49,7 +49,7 @@ final class SegmentAllocator {
     private final RetiredSegments retired;
     private final RoomToOverwrite roomToOverwrite;
     private final StaleSectors stale = new StaleSectors();
-    /** Length of the spare in bytes. It differs from {@link #usualBytes} only if a cut has kept its file. */
+    /** Length of the spare in bytes. It differs from {@link #usualBytes} only if the spare uses a file that was kept after a cut. */
     private volatile int segmentBytes;
 
     private int usualBytes;
@@ -184,7 +184,7 @@ final class SegmentAllocator {
                 refusal = null;
                 laySpare();
             }
-            // Discard a file that is being prepared: a reused file would keep its old length.
+            // Discard the file that is being prepared. If it is a reused file, it would keep its old length.
             discardUnfinished();
             usualBytes = Math.max(usualBytes, needed);
             segmentBytes = usualBytes;
@@ -323,7 +323,7 @@ final class SegmentAllocator {
         taken = only;
     }
 
-    /** Closes the spare. Its file remains if it is complete, or if a cut has kept it: the log still needs that room after a restart. */
+    /** Closes the spare. Does not delete a file that is complete or was kept after a cut: the log needs that room after a restart. */
     synchronized void close() {
         final LogSegment finished = spare;
         if (finished != null) {
@@ -407,8 +407,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Opens the file of an old segment. If a file cannot be opened now, for example because there are too many open files, it is tried
-     * again for the next spare.
+     * Opens the file of an old segment. This may fail, for example because there are too many open files. The allocator then tries the same
+     * file again for the next spare.
      */
     private DiskFile openOrGiveBack(final LogSegment segment) throws IOException {
         boolean done = false;

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>An entry may be committed before this node has written it to its file; the cursor then writes it first. The current segment is pinned.
  * So its memory stays valid even if a compaction removes the segment, or if other segments are opened.
  *
- * <p>A cursor of the appender reads an entry from the {@link AppendBuffer} as long as it is there. Those bytes were verified when they were
- * appended, are probably in the processor's cache, and cause no page fault. Damage to the entry in the file is noticed only by the next
- * reader of the file.
+ * <p>A cursor of the appender reads an entry from the {@link AppendBuffer} as long as the entry is in that buffer. Those bytes were
+ * verified when they were appended, are probably in the processor's cache, and cause no page fault. Damage to the entry in the file is
+ * noticed only by the next reader of the file.
  *
  * <p>Threading: one owner.
  */
@@ -104,7 +104,10 @@ final class SegmentCursor implements LogCursor {
         return true;
     }
 
-    /** Returns the append buffer if the frame at this segment offset is read from that buffer. The result can change with each append. */
+    /**
+     * Returns the append buffer if the frame at this segment offset is read from that buffer, otherwise null. The result can change with
+     * each append.
+     */
     private @Nullable AppendBuffer tailWith(final int offset) {
         return tail != null && tail.segment() == segment && offset >= tail.base() ? tail : null;
     }
@@ -122,8 +125,8 @@ final class SegmentCursor implements LogCursor {
     }
 
     /**
-     * Verifies the next entry together with the following ones. The check ends at the next offset in the segment's index, or at the last
-     * committed entry if that comes first.
+     * Verifies the next entry together with the following ones. The check ends at the next offset that the segment's offset index stores,
+     * or at the last committed entry if that comes first.
      */
     private void check(final long lastIndex) {
         if (nextIndex > knownIndex || nextOffset >= knownEnd) {

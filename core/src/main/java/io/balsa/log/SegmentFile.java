@@ -86,7 +86,7 @@ final class SegmentFile {
         lastUse = use;
     }
 
-    /** Removes a pin; returns whether it was the last one. */
+    /** Removes a pin; returns whether that was the file's last pin. */
     boolean unpinned() {
         if (pins == 0) {
             throw new IllegalStateException("segment is not pinned: file=" + path);

@@ -118,7 +118,7 @@ record SegmentHeader(StorageIdentity identity, long sequence, long firstIndex, l
     /**
      * Rejects an intact header that has another format or belongs to another node.
      *
-     * @throws StorageException with both values
+     * @throws StorageException with the expected and the found value
      */
     static void requireOwn(final StoredRecord record, final Path file, final StorageIdentity identity) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Reads whole segments into memory, one after another. Sectors that were never written are returned as zeroes.
  *
  * <p>A reused file still holds sectors of an earlier segment. This class sets these sectors to zero, so that no other class needs to know
- * about {@link StaleSectors}. It clears only sectors after the last entry. So a complete entry stays valid, even if one of its sectors
- * equals the old content by chance.
+ * about {@link StaleSectors}. The class clears only sectors after the last entry. So a complete entry stays valid, even if one of its
+ * sectors equals the old content by chance.
  *
  * <p>The class reads the file instead of mapping it. For a single pass over a log, page faults cost several times as much as reads and
  * checksums together. And if the disk fails, a read throws an exception, while access to a mapping crashes the process.
@@ -26,7 +26,7 @@ final class SegmentImage implements AutoCloseable {
     private static final ByteBuffer NOTHING = ByteBuffer.allocateDirect(0);
 
     private ByteBuffer memory = NOTHING;
-    /** Starts at a page boundary. With other start addresses, AMD processors copy whole pages at a quarter of the speed. */
+    /** This buffer starts at a page boundary. With other start addresses, AMD processors copy whole pages at a quarter of the speed. */
     private ByteBuffer bytes = memory;
     /** The whole file. A reused file ends with the checksums of its old sectors, which are not part of the segment. */
     private final UnsafeBuffer file = new UnsafeBuffer(bytes);
@@ -116,7 +116,7 @@ final class SegmentImage implements AutoCloseable {
         buffer.setMemory(from, buffer.capacity() - from, (byte) 0);
     }
 
-    /** Returns the last segment read. */
+    /** Returns the segment that was read most recently. */
     DirectBuffer buffer() {
         return buffer;
     }

@@ -19,7 +19,8 @@ import org.agrona.BitUtil;
  * </pre>
  *
  * <p>The header and the record of a cut have separate sectors, so a torn write of one does not affect the other. Their page holds no
- * entries, so that writing entries never rewrites them. A segment whose header is still zero is a spare. All numbers are little-endian.
+ * entries, so writing entries never rewrites these two records. A segment whose header is still zero is a spare. All numbers are
+ * little-endian.
  *
  * <p>In a reused file, a record in the third sector marks the file as reused. The checksums of its old sectors start at the offset
  * {@code capacity}. After the entries of such a file, only the rest of the page is zero; {@link StaleSectors} describes what follows.
@@ -46,7 +47,7 @@ final class SegmentLayout {
 
     private SegmentLayout() {}
 
-    /** Returns the end of the page with the byte at {@code offset}. At the start of a page, this is the offset itself. */
+    /** Rounds an offset up to a page boundary. An offset at the start of a page is returned unchanged. */
     static int pageEnd(final int offset) {
         return BitUtil.align(offset, PAGE_LENGTH);
     }

@@ -69,7 +69,7 @@ final class SegmentList {
         return current[first].firstIndex();
     }
 
-    /** Returns the total length of the files that contain only entries up to an index, in bytes. */
+    /** Returns the total length in bytes of the files that contain no entry after an index. */
     long bytesUntil(final long index) {
         long bytes = 0;
         for (final LogSegment segment : segments) {

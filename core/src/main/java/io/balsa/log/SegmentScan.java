@@ -6,9 +6,9 @@ import org.agrona.DirectBuffer;
 
 /**
  * Iterates over the entries of one segment. For each one, it verifies that the frame is complete and that the checksum matches. The index
- * must be one above the last, and the term must not be lower.
+ * must be the previous entry's index plus 1, and the term must not decrease.
  *
- * <p>At the end of the entries, all sectors that were never written are set to zero.
+ * <p>At the end of the entries, the scan sets all sectors that were never written to zero, in memory only.
  *
  * <p>Threading: one owner. Ownership: the image is borrowed until the next {@link #begin}.
  */
@@ -23,7 +23,7 @@ final class SegmentScan {
     private long index;
     private long term;
 
-    /** Starts at the first frame of a segment. The entry before it has the given index and term. */
+    /** Starts at the first frame of a segment. The entry before that frame has the given index and term. */
     void begin(final SegmentImage segment, final long previousIndex, final long previousTerm) {
         image = segment;
         buffer = segment.buffer();

@@ -148,7 +148,7 @@ public final class SegmentedLog implements LogStore {
         retired.reuse(reuse);
     }
 
-    /** Returns the total length of the files that contain only entries up to an index, in bytes. Any thread. */
+    /** Returns the total length in bytes of the files that contain no entry after an index. Any thread. */
     public long bytesUntil(final long index) {
         return segments.bytesUntil(index);
     }
@@ -266,7 +266,7 @@ public final class SegmentedLog implements LogStore {
         void make(long index) throws IOException;
     }
 
-    /** Changes the log exclusively. Meanwhile, no thread may sync, or write waiting entries to a file that is cut or removed. */
+    /** Runs a change under both locks, so that no other thread syncs or writes to a file that is being cut or removed. */
     private void alone(final String action, final long index, final Change change) {
         final long stamp = forceLock.writeLock();
         try {
@@ -342,7 +342,9 @@ public final class SegmentedLog implements LogStore {
         });
     }
 
-    /** Like {@link #reset}, but needs no disk space: it keeps the only file of an empty log. A crash may leave the old first index. */
+    /**
+     * Like {@link #reset}, but needs no disk space: it keeps the only file of an empty log. A crash may leave the first index unchanged.
+     */
     void restart(final long index, final long term) {
         alone("restart", index, baseIndex -> {
             allocator.restart(segments.last(), baseIndex, term);
@@ -407,7 +409,7 @@ public final class SegmentedLog implements LogStore {
         condition.requireUsable();
         // Read the last index before the write: the sync may miss entries that are published later.
         final long covered = (long) LAST_INDEX.getAcquire(this);
-        // Sync the segment that write() returns: a compaction may have removed it from the list of segments meanwhile.
+        // Sync the segment that write() returns, without a lookup: a compaction may have removed it from the list.
         tail.write().force();
         manifest.synced(covered);
     }

@@ -18,8 +18,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *
  * <p>A new file contains only zeroes, so recovery can see which sectors were never written. In a reused file, such a sector still has its
  * old content: it is stale. So this class stores a checksum of each old sector in the same file. Readers of the segment treat a sector as
- * zero if it still matches its checksum; see {@link SegmentImage}. This needs one read of the file, and writes one byte for every 128 bytes
- * of the file.
+ * zero if it still matches its checksum; see {@link SegmentImage}. Storing the checksums needs one read of the file, and writes one byte
+ * for every 128 bytes of the file.
  *
  * <pre>
  *   0               4096                                    capacity               length of the file

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Removes all entries of a segment after an offset. Even after a crash, either all of them are removed or none.
  *
- * <p>The cut needs a record on disk. After a crash, removed entries and their replacements must never be next to each other. Removed
- * entries still have valid checksums, and a replacement may have a lower term (figure 8 of the Raft paper). So if a removed entry followed
- * a new entry, recovery could not detect that by index or term. Also, an interrupted cut must not look like damage in the middle of the
- * log. So the cut has three steps, each durable before the next:
+ * <p>The cut is recorded on disk for two reasons. First, after a crash, removed entries and their replacements must never be next to each
+ * other. Removed entries still have valid checksums, and a replacement may have a lower term (figure 8 of the Raft paper). So if a removed
+ * entry followed a new entry, recovery could not detect that by index or term. Second, an interrupted cut must not look like damage in the
+ * middle of the log. So the cut has three steps, each durable before the next:
  *
  * <ol>
  *   <li>Write the record "cut from here" to the header page of the segment.
@@ -57,8 +57,8 @@ record SuffixCut(long fromIndex, int fromOffset) {
 
     /**
      * Renames the file of a removed segment, so that it can become the spare. Deletes the file if that fails: on a full disk, the new name
-     * may need space, and the cut must still end. The log then holds no room for the entries that replace the removed ones. If it cannot
-     * create a segment for them, the node stops.
+     * may need space, and the cut must still end. If the file is deleted, the log has no reserved room for the entries that replace the
+     * removed ones. If it cannot create a segment for them, the node stops.
      *
      * @return whether the file was kept
      */

@@ -9,8 +9,8 @@ public enum SyncPolicy {
      * An entry counts as stored after the disk has confirmed a sync. One sync covers all entries that were appended during the previous
      * sync.
      *
-     * <p>Every acknowledged entry survives a power cut of one or all nodes. The disk must keep what it has confirmed. The node restarts
-     * without help.
+     * <p>Every acknowledged entry survives a power cut of one or all nodes. This requires that the disk keeps what it has confirmed. The
+     * node can restart without a repair.
      */
     EVERY_BATCH,
     /**

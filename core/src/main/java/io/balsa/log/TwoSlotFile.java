@@ -23,13 +23,13 @@ import java.nio.file.Path;
  * </pre>
  *
  * <p>{@link #writeBoth} writes slot 0, syncs, and then writes slot 1. If a crash damages the slot being written, the other slot still has
- * the new record or the previous one. After a complete write, both slots are equal, so later damage to one slot loses nothing. The owner
- * defines the content of the record, and which of two records is newer. If slot 1 was found damaged, the next write begins with that slot,
- * because slot 0 is then the only copy.
+ * the new record or the previous one. After a complete write, both slots are equal, so later damage to one slot loses nothing. The class
+ * that uses the file defines the record's content, and decides which of two records is newer. If slot 1 was found damaged, the next write
+ * begins with that slot, because slot 0 is then the only copy.
  *
- * <p>A slot that could not be read is written as a whole page. For slot 1, this also sets the {@link #word} to zero. For a write of less
- * than a page, the kernel would first read the page, and that read would fail again. The caller must read both slots before the first
- * write, so that this class knows which slot is unreadable.
+ * <p>A slot that could not be read is written as a whole page. Before a shorter write, the kernel would read the page, and that read would
+ * fail again. Writing the whole page of slot 1 also sets the {@link #word} to zero. The caller must read both slots before the first write,
+ * so that this class knows which slot is unreadable.
  *
  * <p>Threading: one caller at a time, plus one thread that syncs. Errors: {@link IOException} with the name of the file.
  */
@@ -119,8 +119,8 @@ final class TwoSlotFile implements AutoCloseable {
     }
 
     /**
-     * Copies a slot into a record, even if it is damaged. If the disk cannot read the slot, the record is empty, so the owner treats
-     * it as damaged and uses the other slot.
+     * Copies a slot into a record, even if it is damaged. If the disk cannot read the slot, the record is empty, so the caller treats it as
+     * damaged and uses the other slot.
      *
      * @throws io.balsa.disk.StorageException if the other slot cannot be read either
      */

@@ -28,12 +28,12 @@
  * <p>A new file is expensive, because it must first be filled with zeroes. These zeroes show recovery which sectors were never written. To
  * avoid the cost of the zeroes, the log reuses old files without clearing them. It stores checksums of their old sectors instead
  * ({@link io.balsa.log.StaleSectors}), which need one byte for each 128 bytes. For recovery, {@link io.balsa.log.SegmentImage} returns each
- * unchanged sector as zeroes. An old entry cannot be mistaken for a new entry, because its index is too low. Other readers stop at the end
- * of the written entries.
+ * unchanged sector as zeroes. An old entry cannot be mistaken for a new entry, because its index is too low. All other readers
+ * never see the old bytes, because they stop at the end of the written entries.
  *
  * <p>Segments have the configured size. A segment is longer if a single message or entry needs more room. This can happen because other
  * nodes may allow longer entries or messages. If the next segment cannot be created, the log tries again later. A typical cause is a full
- * disk. The log rejects entries only when the active segment is full.
+ * disk. Until that segment exists, the log accepts entries as long as the active segment has room.
  *
  * <h2>Two syncs at a time</h2>
  *
@@ -98,7 +98,8 @@
  *   <li>A payload may itself contain a valid log entry. In a reused file, recovery could mistake such an old payload for the next entry.
  *       For that, the payload must have the next index and term, and lie exactly at the place of a torn write. This can only affect
  *       applications whose commands contain entries of a Balsa log.
- *   <li>If a disk confirms a sync but loses the data, recovery notices it only if the manifest survived.
+ *   <li>If a disk confirms a sync but loses the data, recovery notices the loss only if the disk has kept the update of the
+ *       manifest.
  * </ul>
  *
  * <p>Recovery verifies every byte of every entry at each start. It could skip the entries that an earlier start has verified, but then

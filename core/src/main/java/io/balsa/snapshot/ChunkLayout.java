@@ -87,7 +87,7 @@ final class ChunkLayout {
         if (foundNumber != number || index != head.index() || term != head.term()) {
             return "chunk " + foundNumber + " of the snapshot of index " + index + ", term " + term;
         }
-        // All chunks except the last one are full. The state of the last chunk ends in its last sector.
+        // All chunks except the last one are full. In the last chunk, the state ends within the final sector.
         final int length = length(chunk);
         final int least = number < shape.chunkCount()
                 ? partLength

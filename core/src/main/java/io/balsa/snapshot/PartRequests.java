@@ -19,7 +19,7 @@ public final class PartRequests {
      *
      * @param credit maximum number of requested parts that have not arrived yet, at least 1; should be round-trip time × bandwidth, in
      *     chunks
-     * @param timeoutTicks number of ticks without a part after which the requested parts count as lost, at least 1
+     * @param timeoutTicks the requested parts count as lost if no part arrives for this many ticks; at least 1
      */
     public PartRequests(final int credit, final int timeoutTicks) {
         if (credit < 1 || timeoutTicks < 1) {

@@ -32,7 +32,7 @@ public final class SnapshotCopy {
     /**
      * Reads and checks a whole file.
      *
-     * @param progress receives the number of bytes of each chunk after it was read
+     * @param progress receives the number of bytes of each chunk, after the chunk was read
      * @return the description of the snapshot
      * @throws StorageException if the file is damaged, is not a snapshot, or is the snapshot of a witness
      */
@@ -98,7 +98,7 @@ public final class SnapshotCopy {
 
     /**
      * Copies a backup into a new data directory as its first snapshot. The state is not changed. But the head of the copy names the new
-     * node as its writer and lists the new members. So nodes of the old cluster do not accept it as their own.
+     * node as its writer and lists the new members. So nodes of the old cluster do not mistake the copy for one of their snapshots.
      *
      * @param dataDirectory data directory of the new node, which must not be running
      * @param owner the new node

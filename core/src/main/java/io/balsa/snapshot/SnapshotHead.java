@@ -48,8 +48,8 @@ public record SnapshotHead(
     static final int SEALED_LENGTH = LENGTH - StoredRecord.MESSAGE_OFFSET - MessageHeaderEncoder.ENCODED_LENGTH;
 
     /**
-     * Bit in the format version for {@link Membership#needsTwoZones}. Older releases reject a file with this bit, but they would ignore a
-     * new field.
+     * Bit in the format version for {@link Membership#needsTwoZones}. A version bit is used because older releases then reject the file.
+     * They would ignore a new field.
      */
     private static final int TWO_ZONES = 1 << 15;
 
@@ -67,7 +67,7 @@ public record SnapshotHead(
         }
     }
 
-    /** Creates a head for a log without a limit for responses and without a command version. */
+    /** Creates a head that stores no size limit for responses and no command version. */
     public SnapshotHead(
             final StorageIdentity writer,
             final long sequence,
@@ -78,7 +78,7 @@ public record SnapshotHead(
         this(writer, sequence, index, term, membership, chunkLength, 0, 0, true);
     }
 
-    /** Returns a copy with another limit for responses and another command version. */
+    /** Returns a copy with a different size limit for responses and a different command version. */
     public SnapshotHead with(final int newMaxResponseBytes, final int newCommandVersion) {
         return new SnapshotHead(
                 writer,

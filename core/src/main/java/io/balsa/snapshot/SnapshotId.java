@@ -5,8 +5,8 @@ package io.balsa.snapshot;
  *
  * @param index index of the last log entry that the snapshot includes
  * @param term term of that entry
- * @param writer incarnation (random number of the data directory) of the node that created the file. Files of other nodes can have the same
- *     index but different bytes
+ * @param writer incarnation (random number of the data directory) of the node that created the file. Files that other nodes created can
+ *     have the same index but different bytes
  * @param length length of the file in bytes
  */
 public record SnapshotId(long index, long term, long writer, long length) {}

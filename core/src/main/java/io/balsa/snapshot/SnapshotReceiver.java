@@ -27,16 +27,17 @@ import org.jspecify.annotations.Nullable;
  * <p>The received parts are in a file whose name contains the {@link SnapshotId}. The file is kept after a restart, and also when the
  * transfer of another snapshot starts. {@link #begin} with the same id continues after the last valid part.
  *
- * <p>At most two such files are kept. A file is deleted when a snapshot is complete, when the node has a newer snapshot, or when the file
- * is too old ({@link #longestBegun}). When a third snapshot begins, the shorter of the two existing files is deleted. A file is also
- * deleted when another snapshot needs its space. A file uses disk space only for received and checked bytes, not for the length that the
- * sender announces.
+ * <p>At most two such files are kept. A file is deleted when the transfer of a snapshot completes, when the node has a newer snapshot, or
+ * when the file is too old ({@link #longestBegun}). When a third snapshot begins, the shorter of the two existing files is deleted. A file
+ * is also deleted when another snapshot needs its space. A file uses disk space only for received and checked bytes, not for the length
+ * that the sender announces.
  *
  * <p>Threading: one thread, which does blocking disk I/O. So it must not be the consensus thread. Ownership: buffers are borrowed for the
  * call.
  *
- * <p>Errors: after an {@link IOException}, the caller may begin the snapshot again. The received parts are deleted, even if the error was
- * only a full disk, because space for the log is more important. The parts are kept only if the error was caused by a lack of memory.
+ * <p>Errors: after an {@link IOException}, the caller may begin the snapshot again. The receiver deletes the received parts after such an
+ * error, even if the cause was only a full disk, because space for the log is more important. The parts are kept only if the error was
+ * caused by a lack of memory.
  */
 public final class SnapshotReceiver implements AutoCloseable {
     /** The result of {@link #begin}. */
@@ -148,7 +149,7 @@ public final class SnapshotReceiver implements AutoCloseable {
 
     /**
      * Notes the {@link SnapshotStore#discardCount} at the time when a node last offered the snapshot. If the store has discarded snapshots
-     * since then, the offer came from another log, and {@link #onPart} fails at the last part.
+     * since then, the offered snapshot belongs to another log, and {@link #onPart} fails at the last part.
      */
     public void offeredAt(final int storeDiscardCount) {
         discardCount = storeDiscardCount;
@@ -330,8 +331,8 @@ public final class SnapshotReceiver implements AutoCloseable {
      * Deletes all partial files except two: the file of the snapshot that begins now, and the longest of the other files. Otherwise a node
      * that is too slow to receive any snapshot would keep a file for each snapshot.
      *
-     * <p>The longest file is kept even if no member has its snapshot any more. So the node can switch between the two snapshots without
-     * losing parts.
+     * <p>The longest file is kept even if no member has its snapshot any more. Because two files are kept, the node can switch between two
+     * snapshots without losing parts.
      */
     private void keepLongestBeside(final SnapshotId beginning) throws IOException {
         final Path own = pathOf(beginning);

@@ -58,7 +58,7 @@ public final class SnapshotSender implements AutoCloseable {
      * finished. If a node asks again later and the file no longer exists, it gets a newer snapshot.
      */
     private static final long MOST_IDLE_NS = TimeUnit.MINUTES.toNanos(10);
-    /** Replaces {@code MOST_IDLE_NS} for a deleted file whose space the next snapshot may need. */
+    /** Used instead of {@code MOST_IDLE_NS} for a deleted file whose space the next snapshot may need. */
     private static final long MOST_IDLE_ON_SMALL_DISK_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final SnapshotStore store;
@@ -99,8 +99,8 @@ public final class SnapshotSender implements AutoCloseable {
     }
 
     /**
-     * Handles a request for parts. If it starts where the previous request ended, it extends the previous request. Otherwise it replaces
-     * that request. A request with numbers out of range has no effect.
+     * Handles a request for parts. If the request starts where the same node's previous request ended, it extends that request. Otherwise
+     * it replaces that request. A request with numbers out of range has no effect.
      *
      * @param fromPart number of the first part, from 0
      * @param count maximum number of parts; the file may have fewer

@@ -11,10 +11,10 @@ import org.agrona.BitUtil;
  */
 record SnapshotShape(long fileLength, int chunkLength) {
     private static final int RECORD_LENGTH = StoredRecord.LENGTH;
-    /** Length of head and end. */
+    /** Combined length of the head and the end record, in bytes. */
     private static final long LEAST_LENGTH = 2L * RECORD_LENGTH;
 
-    /** Returns whether a snapshot file can have this length, for any chunk length. */
+    /** Returns whether a snapshot file can have this length. The chunk length is not considered. */
     static boolean isFileLength(final long length) {
         final long mostParts = (length - LEAST_LENGTH) / SnapshotConfig.MIN_CHUNK_LENGTH;
         return length >= LEAST_LENGTH && length % RECORD_LENGTH == 0 && mostParts < Integer.MAX_VALUE - 2;

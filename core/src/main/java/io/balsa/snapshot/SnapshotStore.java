@@ -50,12 +50,12 @@ public final class SnapshotStore {
     private static final String SET_ASIDE = ".damaged";
     static final String PARTIAL = ".partial";
 
-    /** Value for {@link #open} if there is no log after the snapshots. A damaged newest snapshot is then an error. */
+    /** Argument for {@link #open} when there is no log after the snapshots. A damaged newest snapshot is then an error. */
     public static final long NO_LOG = Long.MAX_VALUE;
 
     /**
-     * Free space that a new snapshot must leave on a copy-on-write file system. The log already stops growing while more space than this is
-     * free. So a small snapshot can still be written when the log has no more room.
+     * Free space that a new snapshot must leave on a copy-on-write file system. The log stops growing earlier, at a higher limit of free
+     * space. So a small snapshot can still be written when the log has no more room.
      */
     static final long LEAST_BYTES_TO_OVERWRITE = 16 << 20;
 
@@ -70,7 +70,7 @@ public final class SnapshotStore {
     private volatile List<SnapshotFile> retained = List.of();
     /** Index of the snapshot that remained after the last call of {@link #keepOnlyNewest}. */
     private volatile long sufficientIndex;
-    /** Index of the newest received snapshot that was found damaged. Older ones cannot replace it: the log lacks the entries after them. */
+    /** Index of the newest received snapshot that was found damaged. The log lacks the entries needed to use an older one. */
     private long withdrawnIndex;
     /** Number of calls of {@link #discardAfter}. */
     private volatile int discardCount;
@@ -89,7 +89,7 @@ public final class SnapshotStore {
     /**
      * Opens the directory and finds the newest undamaged snapshot. Creates the directory if necessary, and deletes unfinished files.
      *
-     * <p>Renames damaged snapshots if the log contains all entries after the newest undamaged one, see {@link #damages}.
+     * <p>Renames damaged snapshots if the log contains all entries after the newest undamaged snapshot, see {@link #damages}.
      *
      * @param dataDirectory data directory of the node
      * @param owner the node; its snapshots may come from other nodes of the same cluster
@@ -250,7 +250,7 @@ public final class SnapshotStore {
         final List<SnapshotFile> files = retained;
         long bytes = freeBytes.getAsLong();
         if (bytes == Long.MAX_VALUE) {
-            // The free space is not known. Stay below the maximum, so that the caller's sums do not overflow.
+            // The free space is not known. Return half the maximum, so that the caller's sums do not overflow.
             return bytes / 2;
         }
         for (int i = 0; i < files.size(); i++) {
@@ -304,8 +304,8 @@ public final class SnapshotStore {
     /**
      * Opens a snapshot for reading and checks its head and end.
      *
-     * @throws StorageException if the snapshot is damaged, cannot be opened, or needs more memory than available; the last two can be
-     *     temporary
+     * @throws StorageException if the snapshot is damaged, cannot be opened, or needs more memory than available; the last two causes can
+     *     be temporary
      */
     public SnapshotReader newReader(final SnapshotFile file) {
         return SnapshotReader.open(disk, file.path());
@@ -342,7 +342,7 @@ public final class SnapshotStore {
         file.write(position, part);
     }
 
-    /** Deletes damaged and partly received snapshots, except the one that is being received. Returns whether there were any. */
+    /** Deletes damaged snapshots and partly received ones, except the file being written. Returns whether it deleted any file. */
     private boolean deletesUnusedBeside(final Path written) throws IOException {
         final List<Path> unused = filesOf(PARTIAL);
         unused.addAll(filesOf(SET_ASIDE));
@@ -353,7 +353,7 @@ public final class SnapshotStore {
         return !unused.isEmpty();
     }
 
-    /** Deletes all snapshots except the newest, unless that one is damaged. Returns whether there were any. */
+    /** Deletes all snapshots except the newest. Deletes nothing if the newest is damaged. Returns whether it deleted any file. */
     private boolean deletesOlder(final DiskFullException reason) throws IOException {
         if (retained.size() < 2) {
             return false;
@@ -458,7 +458,7 @@ public final class SnapshotStore {
     }
 
     /**
-     * Keeps the configured number of newest snapshots, and deletes all other snapshot files. This includes files that could not be
+     * Keeps the configured number of newest snapshots, and deletes all other snapshot files. It also deletes files that could not be
      * published, and partly received snapshots that are not newer than the kept ones.
      *
      * @param files all valid snapshots, oldest first

@@ -40,16 +40,16 @@
  * snapshot if the log still contains all entries after that snapshot. Otherwise the node does not start.
  *
  * <p>A node that finds damage while it runs takes another snapshot at once, and keeps the damaged file until the new snapshot is complete.
- * The disk may be able to read the file later, and the node could not start without any snapshot.
+ * The disk may be able to read the file later, and without a snapshot the node would be unable to start.
  *
  * <h2>Low load on the disk</h2>
  *
  * <p>Snapshots are on the same file system as the log, and clients wait for syncs of the log. So a snapshot is written at a limited speed
  * and synced after each megabyte. An old snapshot is deleted in small steps ({@link io.balsa.disk.Disk#deleteInPieces}).
  *
- * <p>A node that is sending or copying an old snapshot can still read all of it. The file system releases the space when the file is
- * closed. The sender closes the file if the receiver has requested nothing for ten minutes. If the next snapshot may need the space, the
- * sender waits only ten seconds.
+ * <p>A node that is sending or copying an old snapshot can still read all of it after the snapshot is deleted. The file system releases the
+ * space when the file is closed. The sender closes the file if the receiver has requested nothing for ten minutes. If the next snapshot may
+ * need the space, the sender waits only ten seconds.
  */
 @NullMarked
 package io.balsa.snapshot;

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A thread for the slow steps of TLS handshakes: it reads renewed certificates, verifies the certificates of the other side, and computes
- * signatures. On the thread of a node, these steps would delay heartbeats, and the node would lose its leadership.
+ * signatures. If these steps ran on a node's own thread, they would delay heartbeats, and the node would lose its leadership.
  *
  * <p>The newest step is executed first. If thousands of clients connect at once, most of them time out while they wait, and connect again. If
  * the oldest step came first, the thread would work only for connections that are already closed.

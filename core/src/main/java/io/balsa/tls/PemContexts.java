@@ -76,8 +76,8 @@ final class PemContexts implements Supplier<SSLContext> {
         } catch (final IllegalArgumentException e) {
             final PemFiles.Content mixed =
                     new PemFiles.Content(content.certificate(), content.key(), current.authorities());
-            // Use the new authorities with the old certificate, unless they are in the same file as the rejected
-            // certificate.
+            // Use the new authorities with the old certificate, unless the authorities are in the same file as the
+            // rejected certificate.
             if (!isSame(mixed, content) && !files.authorities().equals(files.certificate())) {
                 use(files.context(mixed), mixed, "tls.authorities=" + files.authorities());
             }

@@ -30,7 +30,7 @@ import javax.net.ssl.TrustManagerFactory;
  */
 record PemFiles(Path certificate, Path key, Path authorities) {
     private static final int MOST_BYTES = 1 << 20;
-    /** The password of the key stores. It can be empty, because they exist only in memory. */
+    /** The password of the key stores. It can be empty, because the key stores exist only in memory. */
     private static final char[] NO_PASSWORD = {};
 
     /** The bytes of the files. */
@@ -78,7 +78,7 @@ record PemFiles(Path certificate, Path key, Path authorities) {
 
             final SSLContext context = SSLContext.getInstance("TLSv1.3");
             context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-            // No connection resumes an earlier session, so the server need not remember them.
+            // No connection resumes an earlier session, so the server need not remember sessions.
             context.getServerSessionContext().setSessionCacheSize(1);
             return context;
         } catch (final GeneralSecurityException | IOException e) {
@@ -131,8 +131,8 @@ record PemFiles(Path certificate, Path key, Path authorities) {
     }
 
     /**
-     * Checks that the private key matches the public key, by verifying a signature. While the files are being replaced, the keys may not
-     * match.
+     * Checks that the private key matches the public key, by verifying a signature. The keys can fail to match while the files are being
+     * replaced.
      */
     private static void checkPair(final PrivateKey privateKey, final PublicKey publicKey)
             throws GeneralSecurityException {

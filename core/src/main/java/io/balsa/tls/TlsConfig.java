@@ -55,8 +55,8 @@ public final class TlsConfig {
     }
 
     /**
-     * Creates settings with PEM files. The files are read by {@link #over}, and again when they change. New connections then use the new
-     * content.
+     * Creates settings with PEM files. {@link #over} reads the files, and they are read again when they change. New connections then use
+     * the new content.
      *
      * @param certificate the certificate of this node or client, followed by intermediate certificates
      * @param key the private key of this certificate, in PKCS #8 form without a password
@@ -78,8 +78,8 @@ public final class TlsConfig {
 
     /**
      * Returns SSL contexts from PEM files, for a server that does not use Balsa's protocol. The supplier returns a new context after the
-     * files have changed. It keeps the previous context if the new files are not usable or do not match each other. Any thread may call the
-     * supplier.
+     * files have changed. The supplier keeps the previous context if the new files are not usable or do not match each other. Any thread
+     * may call the supplier.
      *
      * @throws IllegalArgumentException if a file cannot be read or has the wrong content; the message names it
      */
@@ -88,7 +88,7 @@ public final class TlsConfig {
     }
 
     /**
-     * Reads the settings with the {@link #KEYS}. If they are missing, TLS is off.
+     * Reads the settings that {@link #KEYS} names. If all of them are missing, TLS is off.
      *
      * @throws IllegalArgumentException if a setting is missing or wrong; the message names it
      */

@@ -16,7 +16,7 @@ final class TlsFailure {
         return new IOException("no TLS connection: " + reason(failure, "the certificate of the other side"), failure);
     }
 
-    /** @param certificate how to name the certificate that was checked */
+    /** @param certificate the words by which the message refers to the certificate that was checked */
     static String reason(final SSLException failure, final String certificate) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
@@ -39,7 +39,7 @@ final class TlsFailure {
      */
     private static String explain(final String text) {
         if (text.matches(".*[Ee]mpty (client )?certificate chain")) {
-            // A client sends no certificate if its authority is not among those that the server asks for.
+            // A client sends no certificate if the server does not list that certificate's authority.
             return "the other side has no certificate from an authority in tls.authorities";
         }
         if (text.matches(".*Received fatal alert: .*(certificate|unknown_ca).*")) {

@@ -6,7 +6,8 @@ public enum TlsMode {
     OFF,
     /**
      * Accepts both plain and TLS connections. Opens connections with TLS, but falls back to a plain connection if the other side does not use
-     * TLS. With this mode, a running cluster can switch from plain connections to TLS, or back. This mode does not protect from attackers.
+     * TLS. With this mode, a running cluster can switch from plain connections to TLS, or back. This mode does not protect against
+     * attackers.
      */
     OPTIONAL,
     /** Only connections with TLS. */

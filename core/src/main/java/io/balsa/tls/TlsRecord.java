@@ -33,8 +33,9 @@ public final class TlsRecord {
     }
 
     /**
-     * Returns whether the first bytes from a node are the alert that says it requires TLS. A plain answer starts with the length of its
-     * first message. The bytes of the alert would mean a length of 193 KiB, and the first plain message is always shorter than that.
+     * Returns whether the first bytes from a node are the alert which says that the node requires TLS. A plain answer starts with the
+     * length of its first message. The bytes of the alert would mean a length of 193 KiB, and the first plain message is always shorter
+     * than that.
      *
      * @param first the first four bytes as a big-endian number
      */

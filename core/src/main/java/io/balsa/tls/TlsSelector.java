@@ -61,12 +61,12 @@ final class TlsSelector extends AbstractSelector {
         }
     }
 
-    /** Records that this channel has bytes to read. */
+    /** Records that the key's channel has bytes to read. */
     void queue(final TlsKey key) {
         unread.add(key);
     }
 
-    /** Records that this channel can continue its handshake. */
+    /** Records that the key's channel can continue its handshake. */
     void resume(final TlsKey key) {
         resumed.add(key);
         inner.wakeup();

@@ -64,8 +64,8 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
     }
 
     /**
-     * Returns whether the other side has sent a whole message of the handshake. If the connection uses TLS but has no {@code SSLEngine} yet, the
-     * message cannot be checked, and the result is true.
+     * Returns whether the other side has sent at least one complete handshake message. If the connection uses TLS but has no
+     * {@code SSLEngine} yet, the message cannot be checked, and the result is true.
      */
     boolean hasBegunHandshake() {
         return isEncrypted && (stream == null || stream.hasMessage());
@@ -177,20 +177,20 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         engine = created;
     }
 
-    /** Lets the {@link HandshakeThread} do a slow step. The owner is notified when it is done. */
+    /** Lets the {@link HandshakeThread} do a slow step. The owner is notified when the step is done. */
     private void runAside(final SlowStep step) {
         isBusy = true;
         HandshakeThread.run(() -> {
             try {
-                // Skip the step if the owner has closed the socket, so that other clients do not wait for it.
+                // Skip the step if the owner has closed the socket, so that other clients do not wait for this step.
                 if (isOpen()) {
                     step.run();
                 }
             } catch (final SSLException | RuntimeException e) {
                 failure = new IOException("no TLS connection: " + e, e);
             }
-            // Clear isBusy before reading the key, because the owner may register the socket at this moment. Then
-            // either the owner sees that the step is done, or this thread sees the key.
+            // Clear isBusy before reading the selection key, because the owner may register the socket at this moment.
+            // Then either the owner sees that the step is done, or this thread sees the key.
             isBusy = false;
             final TlsKey current = key;
             if (current != null) {

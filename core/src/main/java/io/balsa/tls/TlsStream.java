@@ -17,14 +17,15 @@ import org.jspecify.annotations.Nullable;
  * Encrypts the bytes of one socket. No method blocks.
  *
  * <p>The buffers are always ready for reading: their content is between position and limit. They are heap memory, which is freed with the
- * connection. Direct memory is not used, because any client can open many connections. Freeing their direct memory would cause long pauses.
+ * connection. Direct memory is not used, because any client can open many connections. Freeing the direct memory of so many connections
+ * would cause long pauses.
  *
  * <p>Threading: one thread.
  */
 final class TlsStream {
     private static final ByteBuffer[] NOTHING = {ByteBuffer.allocate(0)};
     private static final int NO_ROOM = -1;
-    /** A buffer holds two records, so that a system call can transfer more than one. */
+    /** A buffer holds two records, so that one system call can transfer more than one record. */
     private static final int RECORDS = 2;
 
     private final SSLEngine engine;
@@ -63,8 +64,8 @@ final class TlsStream {
     }
 
     /**
-     * Continues the handshake. Returns whether it is complete. An incomplete handshake waits either for the other side or for its slow
-     * steps, such as checking a certificate; see {@link #hasTasks}.
+     * Continues the handshake. Returns whether it is complete. An incomplete handshake waits either for the other side, or for a slow step
+     * on this side, such as checking a certificate; see {@link #hasTasks}.
      */
     boolean shakeHands() throws IOException {
         try {
@@ -117,7 +118,7 @@ final class TlsStream {
 
     /**
      * Returns whether a whole message of the handshake has arrived. The result is valid only on the accepting side. There, the engine has a
-     * task to run or an answer to send only after a whole message. This method checks for a task and for an answer, because the engines of
+     * task to run or an answer to send only after a whole message. A check for a task alone is not enough, because the engines of
      * some providers never have tasks.
      */
     boolean hasMessage() {

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLException;
  * this trial loads the classes in advance. The trial also shows whether the certificate of this process has expired.
  */
 final class TlsTrial {
-    /** A handshake needs about twenty steps of each side. */
+    /** Limit for the number of steps. A handshake needs about twenty steps on each side. */
     private static final int MOST_STEPS = 1000;
 
     private final SSLEngine client;
