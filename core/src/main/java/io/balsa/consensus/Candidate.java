@@ -7,9 +7,9 @@ import io.balsa.consensus.quorum.VoteResult;
 /**
  * Tracks an election in progress: the nodes that were asked, and their answers (paper, 5.2; pre-vote: dissertation, 9.6).
  *
- * <p>This class is used for pre-votes and for votes. The node's own vote counts like any other. A candidate without a majority at the
- * election timeout asks for pre-votes again. Meanwhile it still counts votes of the earlier election, because nodes with slow disks answer
- * late.
+ * <p>This class is used for pre-votes and for votes. The node's own vote counts like any other. If a candidate has no majority when the
+ * election timeout ends, it asks for pre-votes again. Meanwhile it still counts votes of the earlier election, because nodes with slow
+ * disks answer late.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -48,8 +48,8 @@ final class Candidate {
     }
 
     /**
-     * Counts a vote for the current term while this node asks for pre-votes. The vote is ignored if the node has restarted or was leader
-     * since it asked for the vote. In these cases, the node may already have won that election, and must not win it a second time.
+     * Counts a vote for the current term while this node asks for pre-votes. The vote is ignored if, after asking for it, the node has
+     * restarted or has been leader. In these cases, the node may already have won that election, and must not win it a second time.
      */
     void onLateVote(final int voterId) {
         if (lateMask == 0) {

@@ -22,8 +22,9 @@ final class ElectionTimer {
     }
 
     /**
-     * Changes the minimum and maximum of the timeout, and draws a new timeout. Messages from a leader do not cause a new draw. So without
-     * this draw, the old timeout could stay below the new minimum. That would break a lease that relies on the minimum.
+     * Changes the minimum and maximum of the timeout, and draws a new timeout. A message from a leader restarts the period but keeps the
+     * timeout. So the old timeout could otherwise stay in use, although it is below the new minimum. That would break a lease that relies
+     * on the minimum.
      */
     void configure(final int least, final int most) {
         leastTicks = least;
@@ -65,7 +66,7 @@ final class ElectionTimer {
         return clock.now() - startedAtTick;
     }
 
-    /** Starts the period again with the same timeout, after a message from a leader or a vote for a candidate. */
+    /** Starts the period again with the same timeout. Called after this node has heard from a leader or has voted for a candidate. */
     void onHeard() {
         startedAtTick = clock.now();
     }

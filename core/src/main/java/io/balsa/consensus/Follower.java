@@ -4,7 +4,7 @@ package io.balsa.consensus;
  * Receives entries from the leader and acknowledges them when they are durable (paper, 5.3).
  *
  * <p>The acknowledged index is computed: it is the highest index that matches the leader's log and is durable on this node. So one answer
- * covers all appends since the last answer, and it is sent only after the sync.
+ * covers all appends since the previous answer, and an answer is sent only after the sync.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -18,9 +18,9 @@ final class Follower {
 
     private long matchedIndex;
     /**
-     * Highest index that is known to be in the leader's log. A snapshot of another member may have a higher index, if a later leader has
-     * committed more. The node must not acknowledge that index: a leader stops if it gets an acknowledgement for entries that it does not
-     * have.
+     * Highest index that is known to be in the leader's log. A snapshot received from another member may have a higher index, if a later
+     * leader has committed more. The node must not acknowledge that index: a leader stops if it gets an acknowledgement for entries that it
+     * does not have.
      */
     private long leaderIndex;
 
@@ -130,7 +130,7 @@ final class Follower {
      * match, and what is committed.
      *
      * <p>The node sends an acknowledgement only for entries that it has not acknowledged yet. Each acknowledgement makes the leader send
-     * more entries at once, and they would not fit.
+     * more entries at once, and those entries would not fit.
      */
     void onAppendWithoutRoom(
             final long prevIndex, final long prevTerm, final long leaderCommitIndex, final long readRound) {
@@ -174,7 +174,7 @@ final class Follower {
         state.commitTo(isLeadersOwn ? index : Math.min(index, matchedIndex));
     }
 
-    /** Requests a snapshot because the node's own state is lost or may be damaged. Its log may still match the leader's log. */
+    /** Requests a snapshot because the node's own state is lost or may be damaged. The node's log may still match the leader's log. */
     void requestSnapshot() {
         if (wantedSnapshotIndex == NONE) {
             wantedSnapshotIndex = state.commitIndex();
@@ -222,7 +222,7 @@ final class Follower {
         return wantedSnapshotIndex != NONE;
     }
 
-    /** Returns whether a snapshot is useful, because it is newer than the commit index or was requested. */
+    /** Returns whether a snapshot is useful: its index is above the commit index, or it satisfies this node's request for a snapshot. */
     boolean wantsSnapshot(final long index) {
         return index > state.commitIndex() || (wantedSnapshotIndex != NONE && index >= wantedSnapshotIndex);
     }
@@ -319,7 +319,10 @@ final class Follower {
         ackOwed = true;
     }
 
-    /** Stores a rejection with the highest index at which the logs may agree. This lets the leader skip whole terms (paper, end of 5.3). */
+    /**
+     * Prepares a rejection. The rejection contains the highest index at which the logs might match. This lets the leader skip
+     * whole terms (paper, end of 5.3).
+     */
     private void reject(final long prevIndex, final long prevTerm) {
         rejectedPrevIndex = prevIndex;
         rejectionHintIndex = state.terms().highestIndexNotAbove(prevIndex, prevTerm);

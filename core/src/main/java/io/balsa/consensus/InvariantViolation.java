@@ -7,7 +7,7 @@ package io.balsa.consensus;
 public final class InvariantViolation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates the exception. The message names the rule and the found values. */
+    /** Creates the exception. The message names the rule and the values that violate it. */
     public InvariantViolation(final String message) {
         super(message);
     }

@@ -12,8 +12,8 @@ import io.balsa.consensus.progress.ProgressTracker;
  * Decides the order of the log. The leader assigns an index to each proposal and replicates the entry. It commits the entry when a quorum
  * has stored it durably (paper, 5.3 and 5.4).
  *
- * <p>The leader sends entries before its own sync has finished. Its own log counts for a commit only up to its durable index (dissertation,
- * section 10.2.1). At each drain, {@link Replication} computes the messages from each {@link Progress}.
+ * <p>The leader sends entries before its own sync has finished. The leader's own log counts for a commit only up to its durable index
+ * (dissertation, section 10.2.1). At each drain, {@link Replication} computes the messages from each {@link Progress}.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -145,8 +145,8 @@ final class Leader {
 
     /**
      * Proposes a membership change. Only one change is allowed at a time, and only after an entry of this term is committed. Otherwise a
-     * leader could miss an earlier change, and commit a second change that is based on the same old membership. The majorities of the two
-     * new memberships might then not share a voter (dissertation, 4.1, and its erratum).
+     * leader might not know of an earlier change, and commit a second change that is based on the same old membership. The majorities of
+     * the two new memberships might then not share a voter (dissertation, 4.1, and its erratum).
      *
      * <p>The limits for uncommitted entries do not apply. Otherwise, the clients of a busy cluster could block the change forever.
      *
@@ -255,7 +255,7 @@ final class Leader {
     }
 
     /**
-     * Handles the request of a follower to confirm its reads.
+     * Handles a follower that asks for the confirmation of its reads.
      *
      * @param unanimous whether all other voters must confirm, because the follower has lost acknowledged entries. The earlier
      *     acknowledgements of this follower then no longer count
@@ -271,8 +271,8 @@ final class Leader {
     // ---- Output
 
     /**
-     * Reports the entries that this leader creates itself: the start of its term, and the end of a joint membership. They are reported
-     * before any later entry.
+     * Reports the entries that this leader creates itself: the first entry of its term, and the entry that ends a joint membership. They
+     * are reported before any later entry.
      */
     boolean drainOwnEntries(final RaftOutput output) {
         boolean told = false;
@@ -369,8 +369,8 @@ final class Leader {
      * connection, the target must acknowledge its entries again, because it may have lost some.
      *
      * <p>In a transfer that allows missing entries, the target may have a full disk and be unable to acknowledge. So the leader does not
-     * wait for an acknowledgement, and only sends the target a heartbeat first. If the target has lost entries, it learns this from the
-     * heartbeat, and does not start an election.
+     * wait for an acknowledgement. It only sends the target a heartbeat before the request to start an election. If the target has lost
+     * entries, it learns this from the heartbeat, and does not start an election.
      */
     private boolean isReady(final int targetSlot) {
         if (targetSlot < 0) {
@@ -383,8 +383,8 @@ final class Leader {
     }
 
     /**
-     * Returns the highest index at which the logs of leader and follower may agree. It depends on the terms in this log and on the hint of
-     * the follower (paper, end of 5.3).
+     * Returns the highest index at which the logs of leader and follower might match. It depends on the terms in this log and on the hint
+     * of the follower (paper, end of 5.3).
      */
     private long highestMatchIndex(final long hintIndex, final long hintTerm) {
         return hintTerm == 0 ? hintIndex : state.terms().highestIndexNotAbove(hintIndex, hintTerm);

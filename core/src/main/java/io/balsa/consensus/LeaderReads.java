@@ -6,14 +6,14 @@ import io.balsa.consensus.progress.ProgressTracker;
  * Confirms linearizable reads on the leader, both local reads and reads on followers. The leader uses a lease, or a <em>round</em>: one
  * message to each follower, and the answers (dissertation, 6.4).
  *
- * <p>The lease works as follows. If a quorum has answered a round, its members still accepted this leader after the round had started.
- * After their answer, they do not vote until the minimum election timeout has passed. So no other node can become leader until
+ * <p>The lease works as follows. If a quorum has answered a round, the members of that quorum still accepted this leader after the round
+ * had started. After their answer, they do not vote until the minimum election timeout has passed. So no other node can become leader until
  * {@code leaseDurationNs} after the <em>start</em> of the round. The clocks must not drift apart too far: the drift must be less than the
  * election timeout minus the lease duration.
  *
- * <p>The time is checked when a read is requested. So a process that was paused notices that its lease has ended, and uses a round instead.
- * After this leader has asked another node to start an election, there is no lease for the rest of the term. That election may start much
- * later, and its voters do not wait for the election timeout.
+ * <p>The leader compares the clock with the end of the lease each time a read is requested. So a process that was paused notices that its
+ * lease has ended, and uses a round instead. After this leader has asked another node to start an election, there is no lease for the rest
+ * of the term. That election may start much later, and its voters do not wait for the election timeout.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -44,7 +44,7 @@ final class LeaderReads {
         peers.clear();
     }
 
-    /** Ends the lease, or allows a new one. Answers to earlier rounds never count for a new lease. */
+    /** Turns the use of a lease on or off. Answers to earlier rounds never count for a new lease. */
     void wantLease(final boolean isWanted) {
         if (isLeaseWanted && !isWanted) {
             rounds.forgetTimes();

@@ -8,8 +8,8 @@ package io.balsa.consensus;
  * <p>If too few disks have room for the leader's last entries, these entries can never be committed. In that case, the caller may allow a
  * transfer to a follower that lacks these entries.
  *
- * <p>The end of each transfer is reported once. The transfer was successful if the next leader is the given follower, and if this node
- * hears from it within an election timeout.
+ * <p>The end of each transfer is reported once. The transfer was successful if the given follower is the next leader, and this node hears
+ * from that leader within an election timeout.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -58,8 +58,8 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Asks the target again to start an election. The first request may be lost. Or the target may have ignored it, because it still had to
-     * apply a membership change.
+     * Asks the target again to start an election. The first request may be lost. Or the target may have ignored the request, because the
+     * target still had to apply a membership change.
      */
     void askAgain() {
         told = false;
@@ -71,8 +71,8 @@ final class LeadershipTransfer {
             remember(targetId, false);
             targetId = 0;
         }
-        // A transfer may also be waiting to learn the next leader; count it as failed. If the target did not win the
-        // election, this node may never hear of a leader.
+        // An earlier transfer may still be waiting until the next leader is known. Count that transfer as failed. If
+        // the target did not win the election, this node may never hear of a leader.
         onLeaderKnown(0);
     }
 
@@ -82,7 +82,7 @@ final class LeadershipTransfer {
         remember(ownId, true);
     }
 
-    /** Returns the tick at which the transfer is cancelled, or the maximum value if there is none. */
+    /** Returns the tick at which the transfer is cancelled, or the maximum value if there is no transfer. */
     long dueAtTick(final int timeoutTicks) {
         return isUnderWay() || deposedForId != 0 ? startedAtTick + timeoutTicks : Long.MAX_VALUE;
     }
@@ -109,7 +109,7 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Asks the follower to start an election when it is ready.
+     * As soon as the follower is ready, asks it to start an election.
      *
      * @return whether the request was sent now
      */

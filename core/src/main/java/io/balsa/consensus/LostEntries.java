@@ -24,17 +24,18 @@ package io.balsa.consensus;
  * the leader.
  *
  * <p>Step 2 ends when two things are committed and durable on this node. The first is an entry of its current term, because the leader of
- * that term has all entries committed in earlier terms. The second is the log up to the leader's commit index at the end of step 1. The
- * leader may have counted this node's acknowledgements when it committed those entries. Fetching only the entries that are known to be lost
- * is not sufficient, because the node may have acknowledged more.
+ * that term has all entries committed in earlier terms. The second is the log up to the commit index that the leader had at the end of step
+ * 1. The leader may have counted this node's acknowledgements when it committed those entries. Fetching only the entries that are known to
+ * be lost is not sufficient, because the node may have acknowledged more.
  *
  * <p>A node cannot detect such a loss by itself. After a repair, the caller reports the loss with {@link RecoveredState#votingFrom}.
- * Otherwise a leader or another member reports how much of the log this node once had.
+ * In the other cases, a leader or another member reports how much of the log this node once had.
  *
- * <p>If a majority has lost only its newest entries, it is possible that no member knows that these nodes had them. But a member may know
- * that the entries are committed. So a node never votes for a candidate whose log ends before a commit index that a member has reported.
- * This includes the node itself. Without a loss, such a candidate could not win anyway. A node with such a short log still asks for votes,
- * because the requests carry its commit index. Another node may need that index to learn of a new membership.
+ * <p>Suppose that a majority of the nodes has lost only the newest entries. Then perhaps no member knows that these nodes had those
+ * entries. But a member may know that the entries are committed. So a node never votes for a candidate whose log ends before a commit index
+ * that a member has reported. This rule also applies if the node itself is the candidate. Without a loss, such a candidate could not win
+ * anyway. A node with such a short log still asks for votes, because the requests carry its commit index. Another node may need that index
+ * to learn of a new membership.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -110,10 +111,10 @@ final class LostEntries {
     }
 
     /**
-     * Handles the confirmation of a read. Only the answer to the last request ends step 1. While that request is pending, the leader does
-     * not wait for this node to confirm the requests of other recovering nodes.
+     * Handles the confirmation of a read. Only the answer to the last request ends step 1. While that request is pending, the leader can
+     * confirm the requests of other recovering nodes without an answer from this node.
      *
-     * @param index highest index that the leader may have committed with earlier acknowledgements of this node
+     * @param index highest index that the leader may have committed by counting earlier acknowledgements from this node
      */
     void onReadConfirmed(final long readId, final long index) {
         if (readId == requestId) {

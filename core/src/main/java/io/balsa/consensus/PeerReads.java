@@ -4,11 +4,11 @@ import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.ProgressTracker;
 
 /**
- * Reads of followers that the leader must confirm (dissertation, 6.4). One slot per follower is sufficient, because the confirmation of a
- * read also confirms all earlier reads of that follower.
+ * The reads that followers have asked the leader to confirm (dissertation, 6.4). One slot per follower is sufficient, because the
+ * confirmation of a read also confirms all earlier reads of that follower.
  *
  * <p>Each slot contains the reads that wait for a round and those in the current round. A request that arrives during a round waits for the
- * next round. The commit index of the current round may be too old for that read.
+ * next round, because the commit index of the current round may be too old for that read.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -20,7 +20,7 @@ final class PeerReads {
     private int begunCount;
 
     /**
-     * Handles the request of a follower to confirm its reads up to {@code readId}.
+     * Handles a follower that asks for the confirmation of its reads up to {@code readId}.
      *
      * @param unanimous whether all other voters must confirm them
      */

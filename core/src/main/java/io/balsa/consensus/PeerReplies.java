@@ -101,13 +101,15 @@ final class PeerReplies {
     /** @return the kinds of answers that were not sent */
     private int send(final RaftOutput output, final Slot slot, final boolean durable) {
         int left = slot.kinds;
-        // A pre-vote is not a promise, but it must also wait for the sync. Otherwise, it could lead to a new term,
-        // which cancels a vote that is still being written to disk. With slow syncs, there would never be a leader.
+        // A pre-vote is not a promise, but it must also wait for the sync. Otherwise, the pre-vote could lead to a new
+        // term, and that term would cancel a vote that is still being written to disk. With slow syncs, there would
+        // never be a leader.
         if (!durable) {
             return left;
         }
         final long term = state.term();
-        // The node may have learned that it has lost entries after it granted the vote. It must then not send the vote.
+        // After it granted the vote, the node may have learned that it has lost entries. It must then not send the
+        // vote.
         final int valid = lostEntries.mayVote() ? left : left & ~(VOTE_GRANTED | PRE_VOTE_GRANTED);
         if ((left & VOTE) != 0 && sendVote(output, slot.peerId, term, false, (valid & VOTE_GRANTED) != 0)) {
             left &= ~(VOTE | VOTE_GRANTED);

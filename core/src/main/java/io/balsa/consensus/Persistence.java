@@ -16,7 +16,7 @@ package io.balsa.consensus;
  *
  * <p>When the log is truncated, the last valid index of earlier runs decreases. The reason is that removed entries are replaced by other
  * entries with the same indexes. A late report about the removed entries must not make the new entries count as durable. Otherwise, a
- * follower could acknowledge an entry that is lost in a crash, and a leader could count it.
+ * follower could acknowledge an entry that is lost in a crash, and a leader could count that entry for a commit.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -67,7 +67,10 @@ final class Persistence {
         endRuns(lastIndex);
     }
 
-    /** Handles a durable snapshot up to {@code index} that has replaced the whole log. Earlier writes do not count for entries after it. */
+    /**
+     * Handles a durable snapshot up to {@code index} that has replaced the whole log. Earlier writes do not make entries after
+     * {@code index} durable.
+     */
     void onLogReplaced(final long index) {
         requestedIndex = index;
         persistedIndex = index;

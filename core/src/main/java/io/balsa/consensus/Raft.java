@@ -114,7 +114,7 @@ public final class Raft implements RaftInput {
 
     /**
      * Requests a read. A leader with a valid lease confirms it immediately, without messages (dissertation, 6.4.1). Without a valid lease,
-     * it is a normal read.
+     * this is a normal read.
      *
      * @param nowNs current time of the clock of {@link #onClock}
      * @return same as {@link #requestRead}
@@ -123,7 +123,7 @@ public final class Raft implements RaftInput {
         return isLeader() ? roles.leader().requestLeaseRead(nowNs) : requestRead();
     }
 
-    /** Sets whether this node keeps a lease as leader, which costs extra messages. A node always respects the leases of other leaders. */
+    /** Sets whether this node keeps a lease as leader. A lease costs extra messages. A node always respects the leases of other leaders. */
     public void wantLease(final boolean isWanted) {
         roles.leader().reads().wantLease(isWanted);
     }
@@ -169,7 +169,7 @@ public final class Raft implements RaftInput {
     }
 
     /**
-     * Enables or disables group commit. With group commit, a commit needs a majority, and also copies of the entry in two zones.
+     * Enables or disables "group commit", which here means that a commit needs a majority, and also copies of the entry in two zones.
      *
      * <p>While only one zone has running voters, nothing is committed. The same holds if all voters of the other zones have lost entries.
      * These voters count for commits again only after a new leader has committed an entry. Disable group commit until then.
@@ -242,7 +242,7 @@ public final class Raft implements RaftInput {
 
     /**
      * Installs a durable snapshot that was {@link SnapshotVerdict#WANTED}. If the result is true, the caller must load it into the state
-     * machine and start its log after {@code index}. Later entries remain if {@link #lastIndex} includes them.
+     * machine and start its log after {@code index}. The log keeps the later entries up to {@link #lastIndex}.
      *
      * @param snapshotTerm term of the entry at {@code index}
      * @param membership membership at {@code index}
@@ -270,12 +270,12 @@ public final class Raft implements RaftInput {
         state.endSnapshot(Long.MAX_VALUE);
     }
 
-    /** Handles a member's report that {@code index} is committed. This node then votes for no candidate whose log ends before it. */
+    /** Handles a member's report that {@code index} is committed. This node then votes for no candidate whose log ends earlier. */
     public void onCommittedElsewhere(final long index) {
         roles.lostEntries().onCommittedElsewhere(index);
     }
 
-    /** Handles a member's report that this node once had all committed entries up to {@code index}. It may have lost some of them. */
+    /** Handles a member's report that this node once had all committed entries up to {@code index}. This node may have lost some. */
     public void onRecalled(final long index) {
         if (roles.lostEntries().onReported(index) && state.role() != Role.FOLLOWER) {
             roles.becomeFollower(state.term(), 0);
@@ -436,7 +436,7 @@ public final class Raft implements RaftInput {
     // ---- Output
 
     /**
-     * Reports all pending actions to a {@link RaftOutput}. Its methods are called in the order of their declaration.
+     * Reports all pending actions to a {@link RaftOutput}. The output's methods are called in the order of their declaration.
      *
      * @return true if any method was called
      */

@@ -11,25 +11,25 @@ package io.balsa.consensus;
  * @param electionTicks minimum number of ticks without a leader before a node starts an election; must be above {@code heartbeatTicks}
  * @param maxElectionTicks exclusive upper limit of the random election timeout; the lower limit is {@code electionTicks} (paper, 5.2)
  * @param heartbeatTicks number of ticks between heartbeats of a leader, at least 1
- * @param preVote whether a node asks for pre-votes before it starts a new term. Pre-votes keep a node that was disconnected from disturbing
- *     the others (dissertation, 9.6)
+ * @param preVote whether a node asks for pre-votes before it starts a new term. With pre-votes, a node that returns after a disconnection
+ *     does not disturb the others (dissertation, 9.6)
  * @param checkQuorum whether a leader steps down if it hears from no majority for {@code electionTicks}. With this setting, a node also
  *     refuses to vote while it hears from a leader (dissertation, 6.2 and 4.2.3)
  * @param priority priority of this node. A voter rejects a candidate with a lower priority, unless the candidate's log is longer. A voter
  *     that cannot become leader ignores priorities
  * @param maxEntriesPerAppend maximum number of entries in one append message, from 1 to {@link Taken#MAX_ENTRIES}
- * @param maxInflightAppends maximum number of unacknowledged append messages to one follower, from 1
- * @param maxInflightBytes limit for the unacknowledged bytes sent to one follower, from 1; at this limit, the leader sends no further
+ * @param maxInflightAppends maximum number of unacknowledged append messages to one follower, at least 1
+ * @param maxInflightBytes limit for the unacknowledged bytes sent to one follower, at least 1; at this limit, the leader sends no further
  *     append
- * @param maxUncommittedEntries maximum number of proposed entries that are not committed, from 1; above it, proposals return
+ * @param maxUncommittedEntries maximum number of proposed entries that are not committed, at least 1; above it, proposals return
  *     {@link Refusal#BACK_PRESSURED}
- * @param maxUncommittedBytes maximum number of proposed bytes that are not committed, from 1; above it, proposals return
+ * @param maxUncommittedBytes maximum number of proposed bytes that are not committed, at least 1; above it, proposals return
  *     {@link Refusal#BACK_PRESSURED}. A proposal of any size is accepted if no other proposal is uncommitted
  * @param eagerCommit whether followers learn about a new commit index immediately, instead of with the next append or heartbeat
  * @param maxApplyAheadEntries maximum number of committed entries that a leader applies before they are durable on its own disk; 0 for none
  * @param leaseDurationNs duration of a lease, 0 for no lease; see {@link Raft#requestLeaseRead}. The lease starts with a heartbeat that a
- *     quorum answers. While it lasts, reads need no messages. The duration must be equal on all nodes, and needs {@code checkQuorum}. It
- *     must be shorter than the duration of {@code electionTicks - 2} ticks, minus the possible clock drift in that time. Two ticks are
+ *     quorum answers. While it lasts, reads need no messages. A lease needs {@code checkQuorum}. The duration must be equal on all nodes.
+ *     It must be shorter than the duration of {@code electionTicks - 2} ticks, minus the possible clock drift in that time. Two ticks are
  *     subtracted because a voter's next tick may come right after the heartbeat. If that tick was late, one more tick may follow at once
  * @param quietStart whether a restarted node waits {@code electionTicks} before it votes or starts an election. The wait gives the node
  *     time to hear from an existing leader. That leader may know that the disk of this node was replaced by an older state, see
@@ -37,7 +37,7 @@ package io.balsa.consensus;
  * @param stepDownOnRemoval whether a leader becomes a follower after it has applied a membership in which it is not a voter (dissertation,
  *     4.2.2). Otherwise it stays leader until another node is elected, but no longer counts toward a quorum
  * @param firstReadId number of the first read. The leader also sees the read numbers of followers. If a message can still arrive after its
- *     sender has restarted, use a different number after each restart
+ *     sender has restarted, use a different first number after each restart
  * @param seed seed of the random election timeouts; it must differ between nodes
  */
 public record RaftConfig(

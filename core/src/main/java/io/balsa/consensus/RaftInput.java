@@ -22,7 +22,10 @@ public interface RaftInput {
     /** Handles the answer of a voter. */
     void onVoteReply(int from, long term, boolean preVote, boolean granted);
 
-    /** Handles the commit index in the last vote request or vote reply. {@code term} is the term of the entry at that index. */
+    /**
+     * Handles the commit index that came with the vote request or vote reply that has just arrived. {@code term} is the term of
+     * the entry at that index.
+     */
     void onCommitTold(long index, long term);
 
     /**
@@ -42,7 +45,7 @@ public interface RaftInput {
             long commitIndex,
             long readRound);
 
-    /** Handles an append whose entries the caller cannot store: its disk is full. The leader sends them again. */
+    /** Handles an append whose entries the caller cannot store: its disk is full. The leader sends the entries again. */
     void onAppendWithoutRoom(int from, long term, long prevIndex, long prevTerm, long commitIndex, long readRound);
 
     /** Handles the answer to an append. The follower has all entries up to {@code index}, or rejects the append. */
@@ -62,8 +65,8 @@ public interface RaftInput {
     void onSnapshotRequest(int from, long term, long minIndex);
 
     /**
-     * Handles the request of a follower to confirm its reads up to {@code readId} (dissertation, 6.4). With {@code unanimous}, all other
-     * voters must confirm them; otherwise a majority is sufficient.
+     * Handles a follower that asks for the confirmation of its reads up to {@code readId} (dissertation, 6.4). With {@code unanimous}, all
+     * other voters must confirm them; otherwise a majority is sufficient.
      */
     void onReadRequest(int from, long term, long readId, boolean unanimous);
 
@@ -77,7 +80,7 @@ public interface RaftInput {
     void onMembershipEntry(long index);
 
     /**
-     * Reports that a part of a long message from a leader has arrived, for example of an append request. This call is only necessary if a
+     * Reports that a part of a long message from a leader, such as an append request, has arrived. This call is only necessary if a
      * long message can delay heartbeats for more than an election timeout.
      */
     default void onPartReceived(final int peerId) {

@@ -5,7 +5,7 @@ package io.balsa.consensus;
  *
  * <p>The core calls a {@code send} method only after the state that the message reports is durable. So an implementation can execute each
  * call immediately. A {@code send} method returns false if it does not accept the message, for example because of a missing connection or a
- * full queue. A later drain offers the message again if it is still needed. An accepted message may be lost.
+ * full queue. A later drain offers the message again if it is still needed. An accepted message is allowed to get lost.
  *
  * <p>Methods with a default implementation belong to optional features. With the defaults, the node offers no snapshots, followers cannot
  * read, and some events are not reported.
@@ -14,7 +14,7 @@ package io.balsa.consensus;
  */
 public interface RaftOutput {
     /**
-     * Requests a durable write of term and vote. Report its end with {@link Raft#onPersisted} and the sequence number.
+     * Requests a durable write of term and vote. Report the end of the write with {@link Raft#onPersisted} and the sequence number.
      *
      * @param sequence number of this write; reporting it as durable also reports all lower numbers
      * @param votedFor id of the node, 0 for none
@@ -27,8 +27,8 @@ public interface RaftOutput {
      * entry of the current leader's term. The reason is that the node may have lost even more entries, and the current leader has all
      * committed entries (paper, 5.4.3).
      *
-     * <p>The caller must store the index durably until {@link RaftStatus#mayVote} returns true. At the next start, it must pass a stored
-     * index to {@link RecoveredState#votingFrom}.
+     * <p>The caller must store the index durably until {@link RaftStatus#mayVote} returns true. If an index is still stored at the next
+     * start, the caller must pass it to {@link RecoveredState#votingFrom}.
      *
      * <p>The node may have lost a newer term, too. So it does not answer a leader until all other voters have confirmed that leader. The
      * node asks for the confirmation with {@link #sendReadRequest}, so that method must be implemented as well.
@@ -58,7 +58,7 @@ public interface RaftOutput {
     void onLeaveJoint(long index, long term);
 
     /**
-     * Requests a sync of the log up to {@code lastIndex}. Report its end with {@link Raft#onPersisted}.
+     * Requests a sync of the log up to {@code lastIndex}. Report the end of the sync with {@link Raft#onPersisted}.
      *
      * @param firstIndex index of the first entry that no earlier call has included
      * @param lastIndex index of the last entry, at least {@code firstIndex}, because removed entries are always replaced by new ones
@@ -87,7 +87,7 @@ public interface RaftOutput {
             long commitTerm);
 
     /**
-     * Answers a vote request. The vote is durable.
+     * Answers a vote request. The vote is already durable when this method is called.
      *
      * @param commitIndex last index that this node knows to be committed; the receiver passes it to {@link Raft#onCommitTold} after the
      *     message
@@ -98,8 +98,8 @@ public interface RaftOutput {
     /**
      * Replicates entries of one term (paper, 5.3).
      *
-     * <p>A {@link io.balsa.consensus.membership.Membership#isWitness witness} needs only index and term of each entry, and the payloads of
-     * membership entries, which it applies like other members.
+     * <p>A {@link io.balsa.consensus.membership.Membership#isWitness witness} needs only the index and term of each entry. It also needs
+     * the payloads of membership entries, because it applies them as other members do.
      *
      * @param prevIndex index before the first entry
      * @param prevTerm term of the entry at {@code prevIndex}
@@ -122,7 +122,8 @@ public interface RaftOutput {
             long readRound);
 
     /**
-     * Answers an append. If it is accepted, all entries up to {@code index} are durable on this node and equal to those of the leader.
+     * Answers an append. If the append is accepted, all entries up to {@code index} are durable on this node and equal to those of the
+     * leader.
      *
      * @param index last matching index; if rejected, the {@code prevIndex} that did not match
      * @param hintIndex if rejected, the highest index that could match; otherwise 0
@@ -160,8 +161,8 @@ public interface RaftOutput {
     /**
      * Asks the leader to confirm this follower's reads up to {@code readId} (dissertation, 6.4).
      *
-     * @param unanimous whether all other voters must confirm, because this node has lost acknowledged entries. Messages that it sent before
-     *     the loss must not arrive after this request, because the leader would count them again
+     * @param unanimous whether all other voters must confirm, because this node has lost acknowledged entries. Messages that this node sent
+     *     before the loss must not arrive after this request, because the leader would count those acknowledgements again
      */
     default boolean sendReadRequest(int peerId, long term, long readId, boolean unanimous) {
         return false;

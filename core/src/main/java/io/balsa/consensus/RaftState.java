@@ -113,7 +113,7 @@ final class RaftState {
         pendingSnapshotIndex = index;
     }
 
-    /** Records that snapshots up to {@code index} have arrived or will not arrive. This node may still be receiving a newer one. */
+    /** Records that snapshots up to {@code index} have arrived or will not arrive. This node may still be receiving a newer snapshot. */
     void endSnapshot(final long index) {
         if (pendingSnapshotIndex <= index) {
             pendingSnapshotIndex = 0;
@@ -174,7 +174,7 @@ final class RaftState {
 
     /**
      * Handles a new membership entry in the log. A leader proposes a membership entry only after it has applied all earlier membership
-     * entries. So those are committed.
+     * entries. So all earlier membership entries are committed.
      */
     void onMembershipEntry(final long index) {
         if (!terms.contains(index)) {

@@ -122,13 +122,13 @@ public final class RaftStatus {
         return roles.isPromotable();
     }
 
-    /** Returns whether this node takes no part in elections for now, because it has recently heard from a leader or restarted. */
+    /** Returns whether this node takes no part in elections for now, because it has recently heard from a leader or has just restarted. */
     public boolean isBound() {
         return roles.isBound();
     }
 
     /**
-     * Returns whether this node may vote. It may not vote while it lacks entries that it may have acknowledged, see
+     * Returns whether this node may vote. It must not vote while it lacks entries that it may have acknowledged, see
      * {@link RaftOutput#onEntriesLost}.
      */
     public boolean mayVote() {
@@ -164,7 +164,7 @@ public final class RaftStatus {
         return roles.isLeader() && roles.leader().hasForfeitedLease();
     }
 
-    /** Returns whether group commit is enabled. */
+    /** Returns whether a commit needs copies of the entry in two zones. This rule is called "group commit" here. */
     public boolean groupCommit() {
         return tracker.groupCommit();
     }
@@ -174,12 +174,15 @@ public final class RaftStatus {
         return tracker.zoneAt(slot);
     }
 
-    /** Returns what the leader knows about the member in a slot of {@link #membership}. Only valid on a leader, and must not be changed. */
+    /**
+     * Returns what the leader knows about the member in a slot of {@link #membership}. The result is valid only on a leader, and
+     * must not be changed.
+     */
     public Progress progressAt(final int slot) {
         return tracker.progressAt(slot);
     }
 
-    /** Returns the timer for tests that control the start of elections. */
+    /** Returns the election timer, so that tests can control the start of elections. */
     ElectionTimer electionTimer() {
         return roles.timer();
     }

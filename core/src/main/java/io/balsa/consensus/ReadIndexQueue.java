@@ -3,10 +3,10 @@ package io.balsa.consensus;
 /**
  * Confirms linearizable reads without a log entry (dissertation, section 6.4).
  *
- * <p>Reads are numbered in the order of arrival. On a leader, a <em>round</em> includes all waiting reads and stores the commit index at
- * its start. The round is confirmed when a quorum has answered a message that was sent after the start. This proves that no later leader
- * had committed anything when the round started. So the stored index includes all writes that were acknowledged before the reads were
- * requested.
+ * <p>Reads are numbered in the order of arrival. On a leader, a <em>round</em> includes all waiting reads and stores the commit index that
+ * the leader has when the round starts. The round is confirmed when a quorum has answered a message that was sent after the start. This
+ * proves that no later leader had committed anything when the round started. So the stored index includes all writes that were acknowledged
+ * before the reads were requested.
  *
  * <p>A read is never added to a running round, because its client may already have seen a commit after the round's index. An answer
  * confirms its own round and all earlier ones. A follower asks its leader to confirm its reads, and repeats the request until it gets an
@@ -74,7 +74,7 @@ final class ReadIndexQueue {
         return roundCount > 0;
     }
 
-    /** Handles the confirmation of all rounds up to this one by a quorum. */
+    /** Records that a quorum has confirmed all rounds up to the given one. */
     void onConfirmed(final long round) {
         while (roundCount > 0 && rounds[firstRound] <= round) {
             readyReadId = lastReadIds[firstRound];

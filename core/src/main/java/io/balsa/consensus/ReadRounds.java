@@ -2,7 +2,7 @@ package io.balsa.consensus;
 
 /**
  * Numbers the rounds in which a leader asks its followers whether they still follow it (dissertation, 6.4). Each message to followers
- * contains the number of the current round, and each answer returns it. This class also stores the start time of each round.
+ * contains the number of the current round, and each answer repeats that number. This class also stores the start time of each round.
  *
  * <p>An answer to a round proves that its sender still followed this leader at some time after the start of the round. The numbers keep
  * increasing when the term changes.

@@ -13,9 +13,9 @@ import io.balsa.consensus.membership.Membership;
  *     {@code appliedIndex}; a leader will report the current value
  * @param appliedIndex index of the last entry that the state machine has applied, at least the base of the log. Later entries are passed to
  *     the state machine again
- * @param voteFromIndex minimum commit index at which this node may vote and lead, 0 for immediately. A node that has lost entries uses the
- *     highest index that it is known to have acknowledged. An acknowledgement is a promise not to vote for candidates that lack these
- *     entries. The node votes again after an entry of its current term is committed at this index or later, see
+ * @param voteFromIndex minimum commit index at which this node may vote and lead; 0 if it may do so immediately. A node that has lost
+ *     entries uses the highest index that it is known to have acknowledged. An acknowledgement is a promise not to vote for candidates that
+ *     lack these entries. The node votes again after an entry of its current term is committed at this index or later, see
  *     {@link RaftOutput#onEntriesLost}. Use {@link #NEVER} for a node that must never vote again. That node must be removed from the
  *     members and added again
  */
@@ -50,7 +50,10 @@ public record RecoveredState(
         }
     }
 
-    /** Returns this state for a node that has lost entries up to an index. The node votes again after it has received them. */
+    /**
+     * Returns this state for a node that has lost entries up to an index. The node votes again after it has received these
+     * entries again.
+     */
     public RecoveredState votingFrom(final long index) {
         return new RecoveredState(membership, term, votedFor, terms, commitIndex, appliedIndex, index);
     }

@@ -25,7 +25,7 @@ public final class Refusal {
     public static final int NO_OWN_TERM_COMMIT = -8;
     /** The membership is joint; it must end before the next change. */
     public static final int JOINT = -9;
-    /** The change would leave a joint membership, but the membership is not joint. */
+    /** The change asks to end a joint membership, but the membership is not joint. */
     public static final int NOT_JOINT = -10;
     /** No voter would remain. */
     public static final int NO_VOTERS = -11;
@@ -40,18 +40,24 @@ public final class Refusal {
      * normal voter cannot become a witness.
      */
     public static final int WITNESS = -15;
-    /** A majority could consist of witnesses, and the payloads of committed entries might then not exist anywhere. */
+    /** A majority could consist only of witnesses, and the payloads of committed entries might then not exist anywhere. */
     public static final int TOO_MANY_WITNESSES = -16;
-    /** A voter is not connected, and the others might not reach a majority without it. A node returns this reason, never the core. */
+    /**
+     * A voter is not connected, and the others might not reach a majority without it. The core never returns this reason; only a
+     * node does.
+     */
     public static final int NOT_CONNECTED = -17;
     /**
-     * The new voter is connected but does not store the entries that it gets; its disk may be full. A node returns this reason, never the
-     * core.
+     * The new voter is connected but does not store the entries that it gets; its disk may be full. The core never returns this reason;
+     * only a node does.
      */
     public static final int NOT_CAUGHT_UP = -18;
-    /** The new node cannot apply the active command version and would stop. A node returns this reason, never the core. */
+    /** The new node cannot apply the active command version and would stop. The core never returns this reason; only a node does. */
     public static final int TOO_OLD = -19;
-    /** Commits would need two zones, but the zones of the members do not allow that. A node returns this reason, never the core. */
+    /**
+     * Commits would need two zones, but the zones of the members do not allow that. The core never returns this reason; only a
+     * node does.
+     */
     public static final int ZONES = -20;
 
     private static final String[] NAMES = {
@@ -79,7 +85,7 @@ public final class Refusal {
 
     private Refusal() {}
 
-    /** Returns the name of a reason for messages. */
+    /** Returns the name of a reason, for use in error messages. */
     public static String name(final long refusal) {
         return refusal < 0 && refusal >= -NAMES.length ? NAMES[(int) (-1 - refusal)] : "UNKNOWN(" + refusal + ")";
     }

@@ -29,7 +29,7 @@ final class Replication {
         heartbeatsOwed = true;
     }
 
-    /** Sets whether this leader is leaving the voters: it has proposed such a change, but has not applied it yet. */
+    /** Sets whether this leader has proposed a change that removes it from the voters, and has not applied that change yet. */
     void leaving(final boolean isProposed) {
         isLeaving = isProposed;
     }
@@ -77,8 +77,8 @@ final class Replication {
 
     /**
      * Returns the last index that a witness may receive. This index is durable on a voter that can be the next leader. A witness with more
-     * entries than every full voter would reject all candidates. If the candidates need its vote, the group would never have a leader
-     * again.
+     * entries than every full voter would reject all candidates. If the candidates need that witness's vote, the group would never have a
+     * leader again.
      */
     private long lastIndexForWitnesses() {
         final Membership membership = tracker.membership();

@@ -16,7 +16,7 @@ final class Roles {
     /** A tick so far in the past that any lease from that time has ended. */
     private static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** Longest expected sync of another voter, in election timeouts. A disk that hung once must not delay elections for long. */
+    /** Longest expected sync time of another voter, in election timeouts. A disk that hung once must not delay elections for long. */
     private static final long LONGEST_SYNC = 10;
 
     private final RaftState state;
@@ -62,7 +62,7 @@ final class Roles {
         leader = new Leader(state, clock, tracker, transfer, new LeaderReads(state, reads));
         replies = new PeerReplies(state, lostEntries);
         voter = new Voter(state, lostEntries, replies, timer);
-        // A node whose term and log are empty has never heard from a leader, so it has not confirmed a lease.
+        // A node with term 0 and an empty log has never heard from a leader, so it has not confirmed a lease.
         everHeard = state.term() > 0 || state.lastTerm() > 0;
         heardAtTick = everHeard ? 0 : NEVER;
         toldTerm = state.term();
@@ -112,9 +112,9 @@ final class Roles {
     }
 
     /**
-     * Returns whether a lease that this node has confirmed may still be valid (dissertation, 6.4.1). The node counts from the last message
-     * of a leader, even if it has a newer term by now. The old leader may not know the newer term yet, and may still answer reads. A node
-     * that has just started may have confirmed a lease before it stopped.
+     * Returns whether a lease that this node has confirmed may still be valid (dissertation, 6.4.1). The time is counted from the last
+     * message from a leader, even if this node has a newer term by now. The old leader may not know the newer term yet, and may still
+     * answer reads. A node that has just started may have confirmed a lease before it stopped.
      */
     private boolean keepsLease() {
         final RaftConfig config = state.config();
@@ -251,7 +251,7 @@ final class Roles {
         if (candidate.isElected()) {
             if (state.isHardStateDurable()) {
                 // The term must be durable first. Otherwise, after a crash, the node could win the same term again and
-                // use an index of it for two different entries.
+                // give two different entries the same index and term.
                 enter(Role.LEADER, state.nodeId());
                 leader.start();
             }
@@ -308,7 +308,7 @@ final class Roles {
     /** Handles an answer to a vote request. The answer is counted in the current election, or it reveals a higher term. */
     void onVoteReply(final int from, final long term, final boolean preVote, final boolean granted) {
         final boolean preVoteGranted = preVote && granted;
-        // A granted pre-vote contains the term of the request. Its sender may have reached that term in the meantime.
+        // A granted pre-vote contains the term of the request. The voter may have reached that term in the meantime.
         tellerTerm = term;
         if (term > state.term() && !preVoteGranted) {
             becomeFollower(term, 0);
@@ -329,7 +329,7 @@ final class Roles {
     }
 
     /**
-     * Handles the commit index and its term in a vote request or vote reply. If this node has the same entry, all earlier entries are the
+     * Handles the commit index and its term in a vote request or vote reply. If this node has that entry too, all earlier entries are the
      * same too. So the node commits them (paper, 5.3).
      *
      * <p>Without this rule, a group could be blocked. A leader that removes itself steps down after it has applied its removal. The only
@@ -429,7 +429,7 @@ final class Roles {
         return isLeaderIn(term) ? tracker.slotOf(from) : -1;
     }
 
-    /** Forgets the leader, as if its messages had stopped. This node can then vote for another one. */
+    /** Forgets the leader, as if its messages had stopped. This node can then vote for another node. */
     boolean forgetLeader() {
         if (state.role() != Role.FOLLOWER
                 || state.leaderId() == 0

@@ -1,8 +1,8 @@
 package io.balsa.consensus;
 
 /**
- * The part of an append that the network accepted: the number of entries and their bytes. Both are packed into one {@code long}, because
- * this path must not allocate memory.
+ * The part of an append that the network accepted: the number of entries and their length in bytes. Both are packed into one {@code long},
+ * because this path must not allocate memory.
  *
  * <pre>
  *   63                        24 23              0
@@ -14,7 +14,7 @@ package io.balsa.consensus;
  * <p>Threading: stateless.
  */
 public final class Taken {
-    /** The message was not accepted, because there is no connection or the queue is full. The core offers it again. */
+    /** The message was not accepted, because there is no connection or the queue is full. The core offers the message again. */
     public static final long NOTHING = -1;
     /** The message was accepted without entries. */
     public static final long EMPTY = 0;

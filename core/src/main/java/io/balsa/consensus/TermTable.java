@@ -89,7 +89,7 @@ public final class TermTable {
     }
 
     /**
-     * Removes all entries up to {@code index}, inclusive, which becomes the base.
+     * Removes all entries up to {@code index}, inclusive. That index becomes the base.
      *
      * @param index index from {@link #baseIndex()} to {@link #lastIndex()}, inclusive
      */
@@ -149,7 +149,7 @@ public final class TermTable {
         return run < 0 || runTerms[run] == baseTerm ? 0 : firstIndexes[run];
     }
 
-    /** Returns the last index of the run that contains {@code index}. This must be the index of an entry in the log. */
+    /** Returns the last index of the run that contains {@code index}. The argument must be the index of an entry in the log. */
     public long lastIndexOfRun(final long index) {
         if (isInLastRun(index)) {
             return lastIndex;

@@ -5,7 +5,8 @@ package io.balsa.consensus;
  * because a process may have many thousands of idle groups.
  *
  * <p>A class that waits for a time stores the start tick in a field whose name ends with {@code AtTick}. If its deadline may become
- * earlier, the class calls {@link #wake}. A later deadline needs no call, because an early check of the deadline has no effect.
+ * earlier, the class calls {@link #wake}. If the deadline becomes later, no call is needed, because an early check of the deadline has no
+ * effect.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */

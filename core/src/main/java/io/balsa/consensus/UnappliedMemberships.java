@@ -44,7 +44,7 @@ final class UnappliedMemberships {
         indexes[count++] = index;
     }
 
-    /** Removes the changes in entries that were removed from the log, from {@code fromIndex} on, inclusive. */
+    /** Removes the changes from {@code fromIndex} on, inclusive, because their entries were removed from the log. */
     void truncate(final long fromIndex) {
         while (count > 0 && indexes[count - 1] >= fromIndex) {
             count--;

@@ -1,8 +1,8 @@
 package io.balsa.consensus;
 
 /**
- * Counts the proposed bytes that are not committed yet. A ring buffer contains the index and the bytes of each proposal, so each commit can
- * subtract the right number.
+ * Counts the proposed bytes that are not committed yet. A ring buffer contains the index and the length of each proposal, so each commit
+ * can subtract the right number.
  *
  * <p>If the ring buffer is full, the two newest proposals are combined. Their bytes are then subtracted together, which is later than
  * necessary but never too early.

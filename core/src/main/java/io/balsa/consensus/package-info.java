@@ -2,13 +2,13 @@
  * The Raft algorithm. This package has no I/O, clock or thread, and all random numbers come from a seed. It depends only on
  * {@code java.lang} and itself.
  *
- * <p>{@link io.balsa.consensus.Raft} is the interface. Inputs change its state: a tick, a proposal, the end of a disk write, or a message
+ * <p>{@link io.balsa.consensus.Raft} is the entry point. Inputs change its state: a tick, a proposal, the end of a disk write, or a message
  * ({@link io.balsa.consensus.RaftInput}). {@link io.balsa.consensus.Raft#drain} then reports to a {@link io.balsa.consensus.RaftOutput} what
  * must happen.
  *
  * <p>Each drain computes the output from the current state. So several changes result in one output, and there is no queue that could
- * overflow. A message is sent only after the state that it reports is durable. The node syncs its vote before it sends the vote, and syncs
- * entries before it acknowledges them.
+ * overflow. If a message reports a state, the message is sent only after that state is durable. The node syncs its vote before it sends the
+ * vote, and syncs entries before it acknowledges them.
  *
  * <p>A program that uses this package must provide a log, a way to send messages, and a timer. {@code io.balsa.example.EmbeddedCore} in the
  * tests builds a whole cluster in two hundred lines. Each turn of its loop passes the inputs, and writes the entries that

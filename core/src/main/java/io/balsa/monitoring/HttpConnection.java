@@ -12,7 +12,7 @@ import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP connection with one request. The server closes the connection after the answer, which HTTP/1.1 permits.
+ * One HTTP connection with one request. The server closes the connection after the answer. HTTP/1.1 permits this.
  *
  * <p>Threading: the thread of the {@link MonitoringPort}.
  */

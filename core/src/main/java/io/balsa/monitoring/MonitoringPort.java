@@ -131,7 +131,7 @@ public final class MonitoringPort implements AutoCloseable {
             }
         } catch (final IOException | OutOfMemoryError e) {
             // The process has probably run out of file descriptors. Stop accepting connections for a while. Otherwise
-            // the selector would report the listener again at once, and waste CPU time.
+            // the selector would report the listening socket again at once, and waste CPU time.
             CloseHelper.quietClose(channel);
             listenerKey.interestOps(0);
         }

@@ -96,7 +96,7 @@ public final class TimeDistribution {
         return sumNs;
     }
 
-    /** Returns the samples that were added since an earlier reading of the same histogram. */
+    /** Returns the samples that were added after {@code earlier} was read from the same histogram. */
     public TimeDistribution since(final TimeDistribution earlier) {
         final long[] added = new long[BUCKETS];
         Arrays.setAll(added, bucket -> counts[bucket] - earlier.counts[bucket]);

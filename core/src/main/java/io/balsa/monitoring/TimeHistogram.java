@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Counts durations in buckets, since the start of the node.
+ * Counts durations in buckets. The counts cover the whole time since the node started.
  *
  * <p>Threading: one thread at a time records, and any thread may read. Allocates nothing after construction, except for {@link #read}.
  */

@@ -1,5 +1,5 @@
 /**
- * Shows operators what a node does. The data flow in one direction:
+ * Shows operators what a node does. All data moves in one direction:
  *
  * <pre>
  *   threads of the node            any other thread

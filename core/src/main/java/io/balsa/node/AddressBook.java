@@ -157,9 +157,9 @@ final class AddressBook {
     }
 
     /**
-     * Handles a conflict: the members have a different address for this node. If this node has announced an address, it announces that
-     * address again with a higher generation. If it has announced none, it leaves the other address in place, because another machine may
-     * have replaced this node.
+     * Handles a conflict: the other members know this node under an address that is not its actual one. If this node has announced an
+     * address, it announces that address again with a higher generation. If it has announced none, it does not correct the other address,
+     * because another machine may have replaced this node.
      *
      * @return the other address, null if none has arrived since the last call
      */

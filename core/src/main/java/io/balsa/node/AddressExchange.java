@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * added. It may also be a leader that joined while this node was down. A guest stays a peer until it has been disconnected for
  * {@value #GUEST_MS} ms.
  *
- * <p>Each peer gets all announcements after it has connected, and again whenever the announcements or the membership change.
+ * <p>This node sends all announcements to a peer when the peer connects, and again whenever the announcements or the membership change.
  *
  * <p>Threading: the consensus duty cycle, except for {@link #members} and {@link #nodeIds}. Allocates memory only for changes.
  */
@@ -91,7 +91,7 @@ final class AddressExchange implements AnnouncementHandler {
         known = config.members();
     }
 
-    /** Sets the transport and the client port, which both need the addresses. Called before the first duty cycle. */
+    /** Sets the transport and the client port, to which this class passes the addresses. Called before the first duty cycle. */
     void connect(final Transport transport, final ClientPort clients) {
         ports = new Ports(transport, new AnnouncementPublisher(transport, NodeParts.GROUP_ID), clients);
         update();

@@ -72,10 +72,10 @@ final class AdminRequests {
     }
 
     /**
-     * Requests a new learner for a node that is not running yet; see {@link Newcomers}.
+     * Asks the cluster to add, as a learner, a node that is not running yet; see {@link Newcomers}.
      *
      * @param wantedId id for the new node, 0 for any
-     * @return completes with the settings of the node
+     * @return a future that completes with the settings for the new node
      */
     CompletableFuture<String> join(final int wantedId) {
         final CompletableFuture<String> done = new CompletableFuture<>();

@@ -81,7 +81,8 @@ final class BufferSizes {
 
     /**
      * Sets the buffer size of connections. A buffer of a connection always has space for the largest message from or to a client. If the
-     * configured size is too small for that, it is raised and not rejected, because a new release may make these messages longer.
+     * configured size is too small for that, the node increases it instead of failing, because a new release may make these messages
+     * longer.
      */
     private void connections() {
         final int messageBytes = ClientFrame.largestLength(

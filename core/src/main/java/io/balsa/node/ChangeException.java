@@ -77,7 +77,7 @@ public final class ChangeException extends RuntimeException {
     /**
      * The change was rejected because of the zones of the members.
      *
-     * @param isNeeded whether commits already need two zones
+     * @param isNeeded whether the rule that commits need two zones is already active
      */
     static ChangeException zones(final String what, final int nodeId, final boolean isNeeded, final String zones) {
         return new ChangeException(

@@ -96,8 +96,8 @@ final class ChangeRequests {
             return null;
         }
         if (operation == ClusterOperation.LIFT_ZONES.value()) {
-            // Let the leader commit its first entry with only one zone. Otherwise, while a zone is unreachable, the
-            // leader's state would stay outdated, and this request would be delayed forever.
+            // Let the leader commit its first entry even if only one zone stores it. Otherwise, while a zone is
+            // unreachable, the leader's state would stay outdated, and this request would be delayed forever.
             adminRequests.commitFirstEntryInOneZone();
         }
         return new Outcome(ResponseStatus.CHANGE_DELAYED, "the leader has not applied an entry of its term yet");
@@ -133,7 +133,7 @@ final class ChangeRequests {
         }
     }
 
-    /** Adds a learner. If the node is already a voter, it stays a voter. So a repeated request does not demote it. */
+    /** Adds a learner. If the node is already a voter, it stays a voter. So a repeated request does not demote the node. */
     private CompletableFuture<?> addLearner(final int targetId) {
         final Operation asVoter = raft.membership().isWitness(targetId) ? Operation.ADD_WITNESS : Operation.ADD_VOTER;
         return change(raft.membership().isVoter(targetId) ? asVoter : Operation.ADD_LEARNER, targetId);

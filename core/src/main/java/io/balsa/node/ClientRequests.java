@@ -66,7 +66,7 @@ final class ClientRequests implements IngressHandler {
     private final UnappliedBytes unapplied = new UnappliedBytes();
     private final int nodeId;
     private final UnsafeBuffer sessionOpen = new UnsafeBuffer(new byte[SessionOpenPayload.MAX_LENGTH]);
-    /** The reason that a witness or a closing node sends when it rejects a read. Null on any other node. */
+    /** The text with which a witness or a closing node rejects a read. Null on any other node. */
     private @Nullable UnsafeBuffer whyNoReads;
 
     private boolean closing;

@@ -48,7 +48,7 @@ final class ClientTraffic {
         this.batch = batch;
     }
 
-    /** Reads the requests of clients of this process. Requests of other processes arrive through the selector. */
+    /** Reads the requests from clients that run in this process. Requests from other processes arrive through the selector. */
     int receive() {
         return port.takeIn();
     }

@@ -3,8 +3,9 @@ package io.balsa.node;
 import io.balsa.codec.sbe.storage.StageSampleEncoder;
 
 /**
- * The stages that a command passes on the leader. The time of each stage can be recorded. The stages follow each other in the order listed.
- * Only {@link #DURABLE} happens in parallel to the others. The step numbers refer to the description of the package {@code io.balsa}.
+ * The stages that a command goes through on the leader. The time of each stage can be recorded. The stages follow each other in the order
+ * listed. Only {@link #DURABLE} happens in parallel to the others. The step numbers refer to the description of the package
+ * {@code io.balsa}.
  */
 public enum CommandStage {
     /** Steps 1 and 2: the duty cycle has read the sockets, and the request is in the ingress ring. */
@@ -13,7 +14,7 @@ public enum CommandStage {
     APPENDED(StageSampleEncoder.appendedNsEncodingOffset()),
     /** Step 6b: the transport has accepted the entry for at least one other member. A cluster with one node never reaches this stage. */
     SENT(StageSampleEncoder.sentNsEncodingOffset()),
-    /** Step 6a: the sync of the leader has finished, and the duty cycle has noticed it. */
+    /** Step 6a: the leader has synced the entry to its disk, and the duty cycle has noticed this. */
     DURABLE(StageSampleEncoder.durableNsEncodingOffset()),
     /** Steps 7 and 8: a quorum has the entry, and the core has reported it as committed. */
     COMMITTED(StageSampleEncoder.committedNsEncodingOffset()),

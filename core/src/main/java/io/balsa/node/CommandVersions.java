@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Activates a new command version when all members can apply it; see {@link StateMachine#commandVersion}.
  *
- * <p>The leader activates the version with a log entry. It uses only the versions that the members have reported on their current
+ * <p>The leader activates the version with a log entry. The leader uses only the versions that the members have reported on their current
  * connections. An earlier report may be outdated, because a member may have been downgraded since then. If a membership change is in
  * progress, the leader waits for its end, because a new member may run an older build.
  *

@@ -125,7 +125,7 @@ final class ConsensusAgent implements Agent {
         return stopReason;
     }
 
-    /** Returns the time until the next tick in nanoseconds, at least 0. Until then, there is no work without new inputs. */
+    /** Returns the nanoseconds from now until the next tick, at least 0. Until then, there is no work without new inputs. */
     long untilNextTickNs() {
         return pace.untilNextTickNs();
     }

@@ -84,7 +84,7 @@ final class CyclePace {
         wasIdle = workCount == 0;
     }
 
-    /** Returns the time until the next tick in nanoseconds, at least 0. */
+    /** Returns the nanoseconds from now until the next tick, at least 0. */
     long untilNextTickNs() {
         return ticks.untilNextNs(clock.nanoTime());
     }

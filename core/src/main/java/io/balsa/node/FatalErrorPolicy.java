@@ -24,7 +24,7 @@ public interface FatalErrorPolicy {
 
     /**
      * Returns a policy that writes the error to the event log and does not end the process. A disk error is logged as one line that says
-     * what to do. Other errors may be bugs of Balsa or of the state machine, so they are logged with a stack trace.
+     * what to do. Other errors may be bugs in Balsa or in the state machine, so they are logged with a stack trace.
      */
     static FatalErrorPolicy log() {
         return (nodeId, reason) -> {

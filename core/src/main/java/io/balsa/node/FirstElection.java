@@ -6,12 +6,13 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
- * Delays the first election of a node without data. This gives members that joined the cluster later some time to connect.
+ * Makes a node without data wait before it starts its first election. This gives members that joined the cluster later some time to
+ * connect.
  *
- * <p>A node without data may belong to a new cluster, or it may have lost its disk. Suppose that a cluster has grown, and its first members
- * lose their disks. They could elect a leader among themselves, and start again without the data. The first message from a later member
- * prevents this: it tells the node that data was lost, see {@link PeerIndexes}. The node knows the later members from its settings, or
- * because they introduce themselves.
+ * <p>A node without data may belong to a new cluster, or it may have lost its disk. Suppose that a cluster has grown, and its initial
+ * members lose their disks. They could elect a leader among themselves, and start again without the data. The first message from a later
+ * member prevents this: it tells the node that data was lost, see {@link PeerIndexes}. The node knows the later members because they are in
+ * its settings, or because they introduce themselves.
  *
  * <p>The delay has a time limit, because the cluster may indeed be new, and the other nodes may not be running yet. But if a later member
  * has reported a committed origin (the random number that identifies a log), this node never starts the first election. In that case, this
@@ -64,7 +65,7 @@ final class FirstElection {
         lookForLaterMembers(raft);
     }
 
-    /** Starts the delay again whenever this node learns of a new member that is not one of the first members. */
+    /** Starts the delay again whenever this node learns of a new member that is not one of the initial members. */
     private void lookForLaterMembers(final Raft raft) {
         if (nodeIds.get() == seenIds) {
             return;
@@ -99,8 +100,8 @@ final class FirstElection {
     }
 
     /**
-     * Returns whether this node has heard from a leader, even if a new term has begun since. The delay must then end. After hearing from a
-     * leader, a node refuses votes for one election timeout. The delay works by extending that timeout, so with an endless delay the node
+     * Returns whether this node has heard from a leader, in the current term or an earlier one. The delay must then end. After hearing from
+     * a leader, a node refuses votes for one election timeout. The delay works by extending that timeout, so with an endless delay the node
      * would never vote again.
      */
     private static boolean hasHeardLeader(final Raft raft) {

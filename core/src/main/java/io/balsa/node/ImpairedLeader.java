@@ -7,12 +7,13 @@ import io.balsa.consensus.membership.Membership;
  * Asks another node to become leader if this leader cannot serve its clients well. There are two such cases: the node rejects writes
  * because its disk is full, or it is loading a received snapshot.
  *
- * <p>The leader does not know which other nodes have the same problem. So it asks the voters in turn. The voter that it asks becomes leader
- * as soon as it has all entries. The leadership may return to this node while its disk is still full. The node then stays leader for some
+ * <p>The leader does not know which other nodes have the same problem. So it asks the voters in turn. The chosen voter becomes leader as
+ * soon as it has all entries. The leadership may return to this node while its disk is still full. The node then stays leader for some
  * minutes. So if all disks are full, there are only a few elections. When other nodes have space again, one of them becomes leader.
  *
  * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So a preferred
- * leader with a full disk passes the leadership on again soon. It waits longer each time the leadership returns.
+ * leader with a full disk passes the leadership on again soon. Each time the leadership returns, the node waits longer before the next
+ * transfer.
  *
  * <p>Threading: the consensus duty cycle.
  */

@@ -9,8 +9,8 @@ import org.agrona.concurrent.AgentInvoker;
  * The agents of a node without threads ({@link ThreadingMode#INVOKER}). The owner of the node runs all of them together or each one
  * separately.
  *
- * <p>Threading: one thread runs the agents. Any thread may call {@link #runOutsideCycle} and {@link #close}. Errors: the same handlers get
- * them as in the other threading modes. An agent that has ended does nothing.
+ * <p>Threading: one thread runs the agents. Any thread may call {@link #runOutsideCycle} and {@link #close}. All threading modes use the
+ * same error handlers. An agent that has ended does nothing.
  */
 final class InvokedAgents implements AutoCloseable {
     private final AgentInvoker consensus;
@@ -53,8 +53,8 @@ final class InvokedAgents implements AutoCloseable {
     }
 
     /**
-     * Runs work that may close the node. If the caller is inside {@link #invoke}, the work runs at the end of that call. Otherwise, the rest
-     * of the cycle would use a closed log and a closed state machine.
+     * Runs work that may close the node. If the caller is inside {@link #invoke}, the work runs at the end of that call. If the work ran
+     * earlier, the rest of the cycle would use a closed log and a closed state machine.
      */
     void runOutsideCycle(final Runnable work) {
         if (Thread.holdsLock(this) && isInCycle) {

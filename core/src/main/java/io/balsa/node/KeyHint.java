@@ -13,7 +13,7 @@ public final class KeyHint {
     /** Matches the id of a member. An id is mistaken for a key if the members list continues on a new line and the backslash is missing. */
     private static final Pattern MEMBER_ID = Pattern.compile("[0-9]+");
 
-    /** Matches the start of a comment or a section in other file formats. */
+    /** Matches the characters that start a comment or a section in other file formats. */
     private static final Pattern OF_OTHER_FORMAT = Pattern.compile(";|//|\\[");
 
     private KeyHint() {}

@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Sets the clock of the cluster while this node is the leader. The leader sets the clock by appending a <em>time entry</em> to the log. It
- * does so when a timer expires, and before commands, but at most once per duty cycle. See {@link Timers}.
+ * appends one when a timer expires, and before it appends commands. It appends at most one per duty cycle. See {@link Timers}.
  *
  * <p>Does nothing if the state machine is not a {@link TimedStateMachine}.
  *
@@ -44,13 +44,13 @@ final class LeaderClock {
 
     /** Whether the clock was set for the commands of this duty cycle. */
     private boolean isSet;
-    /** Whether this duty cycle started with a command that has its time entry but still waits to be appended. */
+    /** Whether a command was still waiting at the start of this duty cycle, although its time entry is already in the log. */
     private boolean isKept;
     /** Whether a timer has expired, but the log has no room for the time entry. */
     private boolean isBlocked;
     /** Whether a command has arrived in this duty cycle after the clock was set. */
     private boolean isFollowed;
-    /** Time in the last time entry that this node has appended as leader. The next two fields are its index and its term. */
+    /** Time in the last time entry that this node has appended as leader. The next two fields hold the index and the term of that entry. */
     private long writtenMs;
 
     private long writtenIndex;

@@ -1,8 +1,8 @@
 package io.balsa.node;
 
 /**
- * A listener that is notified when this node becomes leader or may no longer be leader. Use it for work that only one process of the
- * cluster may do, such as a scheduler or a writer to another system.
+ * A listener that is notified when this node becomes leader, and when the node may have lost its leadership. Use it for work that only one
+ * process of the cluster may do, such as a scheduler or a writer to another system.
  *
  * <p>Guarantees:
  * <ul>
@@ -25,9 +25,9 @@ package io.balsa.node;
  *   <li>While a connected member runs the first release, or has {@link NodeSetting#PEER_VERSION} below 3, no node is notified that it is leader.
  * </ul>
  *
- * <p>So if only one node may do an operation, send the term with that operation. The term is a fencing token: the other system stores the
- * highest term so far and rejects lower ones. The state machine can do the same for commands to this cluster, if the command contains the
- * term. Do not use the term of the log entry for this: the next leader may have written the old leader's command to the log.
+ * <p>So if an operation must never be done by two nodes, send the term with that operation. The term is a fencing token: the other system
+ * stores the highest term so far and rejects lower ones. The state machine can do the same for commands to this cluster, if the command
+ * contains the term. Do not use the term of the log entry for this: the next leader may have written the old leader's command to the log.
  *
  * <p>Threading: called by the duty cycle of the node, which also replicates the log. So return immediately, and do longer work on another
  * thread. That thread can check a volatile field that {@link #onFollowing} clears. {@link RaftNode#submit} may be called and does not block

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
  * Notifies listeners when this node becomes leader, and when it may lose leadership. The second notification comes before another node can
  * be elected.
  *
- * <p>This class uses the core's leader lease (dissertation, 6.4.1): after a majority has heard from this leader, that majority elects no
- * other leader for some time. Each duty cycle checks that the lease is valid at least until the next cycle.
+ * <p>This class uses the core's leader lease (dissertation, 6.4.1): after a majority has heard from this leader, that majority does not
+ * elect another leader for some time. Each duty cycle checks that the lease is valid at least until the next cycle.
  *
  * <p>A voter that runs the first release of Balsa may help to elect another leader during a lease. So while such a voter is connected, no
  * leader has a lease. Queries then cannot use a lease, and no listener is told that its node is leader.
@@ -26,7 +26,7 @@ final class LeadershipNotice {
     private static final System.Logger LOGGER = System.getLogger(RaftNode.class.getName());
     /**
      * Number of ticks by which the election timeout of a voter can end too early. One tick is lost if the voter's first tick comes directly
-     * after the leader's message. Another is lost if that first tick was overdue, so that the second follows at once.
+     * after the leader's message. Another is lost if that first tick was overdue, because the second tick then follows at once.
      */
     private static final int INEXACT_TICKS = 2;
     /** Maximum difference between the clock speeds of two machines, as a fraction. */

@@ -90,7 +90,7 @@ final class ListenAddress {
         return new InetSocketAddress(port);
     }
 
-    /** Logs a warning only for the peer port, so that it is not repeated for each port of the node. */
+    /** Logs a warning, but only if {@code port} is the peer port. So the warning is not repeated for each port of the node. */
     private static void warn(final NodeConfig config, final int port, final String text) {
         if (port == config.listening().peerPort()) {
             LOGGER.log(Level.WARNING, text);

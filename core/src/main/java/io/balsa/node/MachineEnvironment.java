@@ -38,7 +38,7 @@ import org.agrona.concurrent.SystemNanoClock;
  */
 class MachineEnvironment implements Environment {
     /**
-     * The memory limit for the buffers of client connections is the off-heap memory divided by this number. The rest is for the log and the
+     * The buffers of client connections may use at most the off-heap memory divided by this number. The rest is for the log and the
      * state machine.
      */
     private static final int SHARE_FOR_CLIENTS = 4;

@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
  * Applies membership entries in log order, so they take effect at the same index on all nodes.
  *
  * <p>Each change was checked before it was proposed. A change can still be invalid, for example if it comes from a leader that was
- * replaced. It then has no effect on any node.
+ * replaced. An invalid change has no effect on any node.
  *
  * <p>Threading: the consensus duty cycle, while it applies entries.
  */

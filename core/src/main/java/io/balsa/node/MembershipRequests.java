@@ -25,9 +25,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Handles requests for membership changes on the leader. Appends each change to the log and completes its future.
  *
- * <p>When the future is complete, former voters may be stopped, and any minority of the new voters may fail, including the leader. So the
- * remaining voters must know that the change is committed before the future completes. Otherwise they would wait for the votes of the
- * former voters forever.
+ * <p>When the future is complete, the cluster must survive the stop of the former voters, and the failure of any minority of the new
+ * voters. The leader may be one of those nodes. So the remaining voters must know that the change is committed before the future completes.
+ * Otherwise they would wait for the votes of the former voters forever.
  *
  * <p>To tell them, the leader appends a no-op membership entry after the change. A log that contains this entry proves that the change
  * before it is committed ({@link Raft#onMembershipEntry}). When the entry is applied, a majority of the new voters has it. The leader keeps
@@ -109,7 +109,7 @@ final class MembershipRequests {
         }
     }
 
-    /** Starts a change. It may have to wait until a majority of the resulting voters has caught up with the leader's log. */
+    /** Starts a change. The change may have to wait until a majority of the resulting voters has caught up with the leader's log. */
     void begin(final MembershipChange wanted, final CompletableFuture<Membership> asked) {
         final CompletableFuture<Membership> done = wanted.liftsZoneRule() ? zoneRule.resumeBefore(asked) : asked;
         final int tooOldId = raft.isLeader() ? tooOldId(wanted) : 0;
@@ -187,7 +187,7 @@ final class MembershipRequests {
         });
     }
 
-    /** Returns the new voters of a change. Returns an empty array if the change is not possible. The core reports the reason later. */
+    /** Returns the voters that a change adds. If the change is not possible, returns an empty array; the core reports the reason later. */
     private int[] newVoters(final MembershipChange wanted) {
         final Membership now = raft.membership();
         return Arrays.stream(MembershipChanger.applyIfAllowed(now, wanted).voters())

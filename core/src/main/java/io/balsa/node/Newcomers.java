@@ -47,8 +47,8 @@ final class Newcomers {
             throw new IllegalArgumentException(
                     "invalid id for a new node: nodeId=" + nodeId + "; choose an unused id of 1 or higher");
         }
-        // The id of a learner without an address is accepted. An earlier attempt of this request may have added that
-        // learner, and the answer to that attempt may have been lost.
+        // Accept an id that belongs to a learner with no address. An earlier attempt of this request may have added
+        // that learner, and the answer to that attempt may have been lost.
         if (membership.isVoter(nodeId) || members().stream().anyMatch(member -> member.nodeId() == nodeId)) {
             throw new IllegalArgumentException("this id belongs to a member: nodeId=" + nodeId + ", " + membership
                     + "; choose another id, or remove that member first");
@@ -71,7 +71,7 @@ final class Newcomers {
         }
     }
 
-    /** Records that an id is taken, after its learner was added. Returns the settings of the new node. */
+    /** Records that an id is in use. Called after the learner with this id was added. Returns the settings of the new node. */
     String onAdded(final int nodeId) {
         addresses.reserve(nodeId);
         return settingsOf(nodeId);

@@ -17,10 +17,11 @@ import org.agrona.concurrent.Agent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@link Archiver} of a node, if it has an {@code archive.dir}.
+ * Runs the {@link Archiver} of a node that has an {@code archive.dir}.
  *
- * <p>Threading: the archiver has a thread of its own in every {@link ThreadingMode}, because its disk may hang. A thread that hangs cannot
- * report anything. So another thread runs this agent, which reports the archiver's state. Any thread may read the metrics.
+ * <p>Threading: the archiver has a thread of its own in every {@link ThreadingMode}, because the disk of the archive may hang. A thread
+ * that hangs cannot report anything. So another thread runs this agent, which reports the archiver's state. Any thread may read the
+ * metrics.
  */
 final class NodeArchive implements Agent, AutoCloseable {
     /** If the archive lags behind the log by at least this time, the node logs a warning. */
@@ -191,8 +192,8 @@ final class NodeArchive implements Agent, AutoCloseable {
 
         @Override
         public long currentMs() {
-            // Read the time first. If the thread pauses before it reads the age, the result is too early. That is safe:
-            // the state only seems older than it is.
+            // Read the time first. If the thread pauses before it reads the age, the computed time is earlier than the
+            // true one. That is safe: the state only seems older than it is.
             final long nowMs = timeMs();
             final long ageNs = status.provenStateAgeNs();
             return ageNs == StateAge.NONE ? 0 : nowMs - TimeUnit.NANOSECONDS.toMillis(ageNs);

@@ -134,8 +134,8 @@ public final class NodeConfig {
     }
 
     /**
-     * Returns the ids of the first members of the cluster, sorted. All later members were added with {@link RaftNode#changeMembership}. The
-     * log contains the current voters.
+     * Returns the ids of the members with which the cluster was created, sorted. All later members were added with
+     * {@link RaftNode#changeMembership}. The log contains the current voters.
      */
     public int[] firstMembers() {
         return firstMembers.clone();
@@ -251,7 +251,10 @@ public final class NodeConfig {
         return properties;
     }
 
-    /** Returns the text to write as {@code data.dir} for a directory. This works even if the name looks like a variable or a comment. */
+    /**
+     * Returns the value of {@code data.dir} that names a directory. This works even if the directory's name looks like a variable
+     * or a comment.
+     */
     public static String settingOf(final Path directory) {
         return SettingText.of(directory);
     }
@@ -360,8 +363,8 @@ public final class NodeConfig {
         }
 
         /**
-         * Sets the first members of the cluster. The default is all {@link #members}. This setting must be the same on all nodes and must
-         * never change.
+         * Sets the members with which the cluster is created. The default is all {@link #members}. This setting must be the same on all
+         * nodes and must never change.
          */
         public Builder firstMembers(final int... nodeIds) {
             firstMembers = nodeIds.clone();
@@ -436,7 +439,7 @@ public final class NodeConfig {
         }
 
         /**
-         * Sets all values in the properties.
+         * Sets all values that the properties contain.
          *
          * @throws IllegalArgumentException if a key or a value is invalid
          */

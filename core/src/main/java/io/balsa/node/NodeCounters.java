@@ -38,7 +38,7 @@ public final class NodeCounters {
         return differentStates.getAcquire();
     }
 
-    /** Returns the index of the last comparison between this node's state and another member's state, 0 for none. */
+    /** Returns the log index at which this node last compared its state with another member's state, 0 for none. */
     public long comparedIndex() {
         return comparedIndex.getAcquire();
     }

@@ -75,7 +75,7 @@ final class NodePages {
 
     /**
      * Returns the longest election timeout. A state counts as up to date if it is no older than this timeout (dissertation, 4.2.1). So a
-     * node that reports "ready" is normally at most this far behind, and delays commits no longer than an election would.
+     * node that reports "ready" is normally at most this far behind, and delays commits at most as long as an election would.
      */
     private long longestElectionNs() {
         return 2 * PartSettings.electionTimeoutNs(config);

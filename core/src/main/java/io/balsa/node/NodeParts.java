@@ -365,7 +365,7 @@ final class NodeParts implements AutoCloseable {
         final OutputRouter router = new OutputRouter(
                 transport,
                 // Limit the length of append messages. A follower whose log cannot grow may never have room for a
-                // longer message.
+                // message above this limit.
                 Math.min(config.getInt(NodeSetting.APPEND_MAX_BYTES), PartSettings.leastRoomBytes(config)),
                 storage,
                 apply,

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the data directory at the start of a node: identity, hard state, newest snapshot, log and the terms of the log.
  *
  * <p>All data is checked before it is used. If a check fails, the node does not start, and the message says what to do. Threading: one
- * owner, which closes it.
+ * thread at a time. The owner must close this object.
  */
 final class NodeRecovery implements AutoCloseable {
     private final NodeConfig config;
@@ -110,8 +110,8 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Returns the cluster id and node id of the data directory, and the random number that distinguishes it from other directories of this
-     * node.
+     * Returns the cluster id and node id of the data directory, and the random number that distinguishes this directory from other
+     * directories with the same ids.
      */
     StorageIdentity identity() {
         return directory.identity();
@@ -207,8 +207,8 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Removes the record of lost entries that {@code noteLoss} has stored, as soon as the node again has all entries that it may have
-     * acknowledged. The node then votes again.
+     * Removes the record that {@code noteLoss} has stored. This happens as soon as the log again contains all entries that the node may
+     * have acknowledged. The node then votes again.
      */
     void noteVoting(final boolean mayVote) {
         if (mustCatchUpTo > 0 && mayVote) {
@@ -219,8 +219,9 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Stores durably that a membership entry is committed, before the change takes effect. Once it has taken effect, removed members may be
-     * stopped. Without the stored index, this node could restart with the old membership and wait for their votes forever.
+     * Stores durably that a membership entry is committed, before the change takes effect. Once the change has taken effect, the operator
+     * may stop the removed members. Without the stored index, this node could restart with the old membership and wait for their votes
+     * forever.
      */
     void noteMembership(final long index, final long term) {
         if (index > membershipIndex) {
@@ -249,7 +250,10 @@ final class NodeRecovery implements AutoCloseable {
         return snapshot == null ? 0 : snapshot.head().index();
     }
 
-    /** Returns whether the log still contains the recovered entries. Returns false if a snapshot has replaced the log since it was read. */
+    /**
+     * Returns whether the log still contains the recovered entries. Returns false if a snapshot has replaced the log after the
+     * recovery.
+     */
     private boolean holdsRecoveredEntries() {
         return log.lastIndex() > log.baseIndex();
     }

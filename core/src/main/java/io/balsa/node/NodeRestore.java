@@ -20,8 +20,9 @@ import java.util.function.LongConsumer;
  * Creates the data directory of a node from a backup. The directory contains the state and the term of the backup, no vote, and an empty
  * log.
  *
- * <p>The node belongs to a new cluster. Nodes of the old cluster may still run, so old and new nodes reject each other in the handshake.
- * Otherwise the old nodes could replace the restored state, or the restored node could replace newer data of the old cluster.
+ * <p>The node belongs to a new cluster. Nodes of the old cluster may still run. The cluster ids differ, so old and new nodes reject each
+ * other in the handshake. Otherwise the old nodes could replace the restored state, or the restored node could replace newer data of the
+ * old cluster.
  *
  * <p>The snapshot is written first. So after a crash, the directory contains the state of the backup or nothing. But several nodes with
  * empty directories could elect a leader, and overwrite the restored data. So first create the directories of all nodes in a temporary
@@ -37,10 +38,10 @@ public final class NodeRestore {
      *
      * @param backup the backup, which is a snapshot file
      * @param dataDirectory data directory of the new node; it must be empty or not exist yet
-     * @param clusterId id of the new cluster, which must not be 0 or the id in the backup
+     * @param clusterId id of the new cluster, which must be neither 0 nor the id in the backup
      * @param nodeId id of the new node, which must be a member
      * @param memberIds ids of all nodes of the new cluster; all are voters
-     * @param progress receives the number of bytes of each chunk after it was read
+     * @param progress is called after each chunk was read, with the length of that chunk in bytes
      * @return the first snapshot of the node
      * @throws IllegalArgumentException if the cluster id is 0 or the id in the backup, or if the node is not a member
      * @throws StorageException if the backup is damaged, or if the directory is not empty or cannot be written

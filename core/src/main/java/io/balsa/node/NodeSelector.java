@@ -14,9 +14,9 @@ import java.util.function.Consumer;
  *
  * <p>The attachment of each key is a {@code Consumer<SelectionKey>}, which handles the events of that key.
  *
- * <p>Threading: one thread polls, and any thread may call {@link #wakeUp}. A thread that hands over work must publish it first and then
- * call {@code wakeUp}. So the polling thread cannot miss the work: it finds the work in its last check before the wait, or the selector
- * wakes it. The flag {@code waiting} avoids a system call while the polling thread is awake.
+ * <p>Threading: one thread polls, and any thread may call {@link #wakeUp}. A thread that hands over work must publish the work first and
+ * then call {@code wakeUp}. So the polling thread cannot miss the work: it finds the work in its last check before the wait, or the
+ * selector wakes it. The flag {@code waiting} avoids a system call while the polling thread is awake.
  */
 final class NodeSelector implements Arrivals, AutoCloseable {
     private static final long NANOS_PER_MILLI = TimeUnit.MILLISECONDS.toNanos(1);

@@ -56,7 +56,8 @@ public enum NodeSetting {
     /** Maximum number of client sessions. If there are more, the least recently used one is evicted. */
     MAX_SESSIONS("session.max", 1024, 1, 1 << 20, "client sessions"),
     /**
-     * Memory for stored replies that clients have not acknowledged. If they need more memory, the least recently used session is evicted.
+     * Memory for stored replies that clients have not acknowledged. If these replies need more memory, the least recently used session is
+     * evicted.
      */
     SESSION_REPLY_BYTES("session.reply.bytes", 256 << 20, 64 << 10, 1L << 40, "bytes of stored replies"),
     /**
@@ -73,7 +74,7 @@ public enum NodeSetting {
     /** The node closes a connection on which no data has arrived for this time. Idle clients send pings at shorter intervals. */
     CLIENT_IDLE_MS("connection.idle.ms", 60_000, 1_000, 86_400_000, "milliseconds a client may be silent"),
     /**
-     * Maximum length of the entries in an append message. The value is capped at a quarter of {@link #SEGMENT_BYTES}, or at
+     * Maximum total length of the entries in an append message. The value is capped at a quarter of {@link #SEGMENT_BYTES}, or at
      * {@link #MAX_COMMAND_BYTES} if that is larger.
      */
     APPEND_MAX_BYTES(
@@ -102,8 +103,8 @@ public enum NodeSetting {
             1L << 50,
             "bytes of log between snapshots, or the size of the last snapshot if that is larger"),
     /**
-     * Number of entries that the log keeps although all snapshots of the node already contain their effect. A follower that misses more
-     * entries may get a snapshot instead.
+     * Number of entries that the log keeps although all snapshots of the node already contain their effect. A follower that is further
+     * behind may get a snapshot instead.
      */
     LOG_TAIL_ENTRIES(
             "log.tail.entries",
@@ -113,8 +114,8 @@ public enum NodeSetting {
             "entries to keep in the log before the oldest snapshot"),
     /**
      * Number of snapshots to keep, including the newest one. The log entries after the oldest snapshot are kept, too. If the newest
-     * snapshot is damaged, the node starts from the previous one. An interrupted transfer of an older snapshot can also continue. With the
-     * value 1, the log is shorter, but a node with a damaged snapshot must be replaced.
+     * snapshot is damaged, the node starts from the previous one. Keeping an older snapshot also lets an interrupted transfer of that
+     * snapshot continue. With the value 1, the log is shorter, but a node with a damaged snapshot must be replaced.
      */
     SNAPSHOT_RETAINED("snapshot.retained", 2, 1, 1_000, "snapshots to keep, with the log after the oldest one"),
     /** Length of the parts in which snapshots are checked, requested and sent. */
@@ -133,8 +134,8 @@ public enum NodeSetting {
      */
     ARCHIVE_BYTES("archive.bytes", 16L << 30, 1 << 20, 1L << 50, "bytes to keep in archive.dir"),
     /**
-     * A leader steps down if one sync takes longer than this, in milliseconds. 0: no limit. The same limit applies to the time in which the
-     * followers store none of the leader's entries, because commits also wait for their syncs.
+     * A leader steps down if one sync takes longer than this, in milliseconds. 0: no limit. Commits also wait for the syncs of the
+     * followers. So if the followers store no entries for this time plus two election timeouts, the leader looks for a successor.
      */
     SYNC_STALL_MS(
             "sync.stall.ms", 5_000, 0, 3_600_000, "milliseconds that one sync may take before a leader steps down"),
@@ -222,7 +223,7 @@ public enum NodeSetting {
         return defaultValue;
     }
 
-    /** Returns the description of the number, with its unit. */
+    /** Returns a text that says what the value means, with its unit. */
     public String meaning() {
         return meaning;
     }
@@ -237,12 +238,12 @@ public enum NodeSetting {
         return text == null ? defaultValue : parse(SettingText.unquoted(text.trim()));
     }
 
-    /** Returns the default in the form of a properties file. */
+    /** Returns the default, written as in a properties file. */
     String defaultText() {
         return text(defaultValue);
     }
 
-    /** Returns the minimum and the maximum in the form of a properties file. */
+    /** Returns the minimum and the maximum, written as in a properties file. */
     String range() {
         return text(min) + " to " + text(max);
     }
@@ -262,7 +263,7 @@ public enum NodeSetting {
     }
 
     /**
-     * Checks the range of a value and returns it.
+     * Checks that a value is in range, and returns the value.
      *
      * @throws IllegalArgumentException if the value is out of range; the message names the setting, its range and the value
      */

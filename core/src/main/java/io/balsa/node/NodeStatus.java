@@ -33,7 +33,7 @@ public final class NodeStatus {
     private static final OperatingSystemMXBean PROCESS =
             (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    // Arrays need no iterator, so frequent reads allocate no memory.
+    // This is an array, because an array needs no iterator. So frequent reads allocate no memory.
     private static final GarbageCollectorMXBean[] COLLECTORS =
             ManagementFactory.getGarbageCollectorMXBeans().toArray(new GarbageCollectorMXBean[0]);
     private static final Role[] ROLES = Role.values();
@@ -117,7 +117,7 @@ public final class NodeStatus {
         return stateAge.provenNs(clock.nanoTime());
     }
 
-    /** Returns whether the node has caught up at least once since its start, and {@link #stateAgeNs} is within the given limit. */
+    /** Returns true if the node has caught up at least once since its start, and if {@link #stateAgeNs} is within the given limit. */
     boolean isUpToDate(final long limitNs) {
         return stateAge.isWithin(limitNs, clock.nanoTime());
     }
@@ -153,8 +153,8 @@ public final class NodeStatus {
     }
 
     /**
-     * Returns the origin of the log, a random number, or 0 if it has none yet. Nodes with different origins have different logs and do not
-     * communicate.
+     * Returns the origin of the log, or 0 if the log has none yet. The origin is a random number that identifies the log. Nodes with
+     * different origins have different logs and do not communicate.
      */
     public long logOrigin() {
         return logOrigin.getAcquire();

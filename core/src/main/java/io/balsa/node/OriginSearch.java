@@ -12,7 +12,7 @@ import io.balsa.network.PeerOrigins;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Finds the origin of the log: the random number in its first entry that identifies the log. This node may never have seen that entry,
+ * Finds the origin of the log: the random number in its first entry that identifies the log. That entry may be unavailable on this node,
  * because a snapshot replaced it, or an older release deleted it. If the leader had no disk space for the origin at the start of its term,
  * this class writes the origin later.
  *

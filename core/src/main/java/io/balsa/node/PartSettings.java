@@ -19,7 +19,7 @@ final class PartSettings {
 
     private PartSettings() {}
 
-    /** Returns enough memory to store a short reply for every command that the sessions may have in progress. */
+    /** Returns a number of bytes that is enough to store a short reply for every command that the sessions may have in progress. */
     static long initialReplyBytes(final NodeConfig config) {
         final long commands = config.get(NodeSetting.MAX_SESSIONS) * config.get(NodeSetting.SESSION_WINDOW);
         return Math.min(MOST_INITIAL_REPLY_BYTES, commands * SessionTable.SHORT_REPLY_BYTES);

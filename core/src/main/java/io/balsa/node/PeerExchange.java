@@ -43,8 +43,8 @@ final class PeerExchange {
     }
 
     void tick() {
-        // The term must be durable first. Otherwise, after a crash, a leader of an older term could replace reported
-        // entries. This node would then be told that it has lost them, and would not vote.
+        // The term must be durable first. Otherwise, after a crash, a leader of an older term could replace entries
+        // that this node has reported. This node would then be told that it has lost them, and would not vote.
         if (raft.status().isHardStateDurable()) {
             durablyCommittedIndex = Math.min(raft.commitIndex(), raft.status().persistedIndex());
         }

@@ -11,8 +11,8 @@ import org.agrona.concurrent.Agent;
  * Stores the highest committed index that each other member has reported, also across restarts.
  *
  * <p>If the disk of a node was replaced by an older state or emptied, the node cannot detect this by itself. The node could then vote for a
- * leader that lacks entries which the node had acknowledged. So the other members tell the node up to which index its log once reached, see
- * {@link PeerReports}.
+ * leader that lacks entries which the node had acknowledged. So the other members tell the node the highest index that its log once had,
+ * see {@link PeerReports}.
  *
  * <p>Threading: the consensus duty cycle. {@link #doWork} writes the file and runs on the thread for disk work.
  */
@@ -71,7 +71,7 @@ final class PeerIndexes implements Agent {
         return known;
     }
 
-    /** Returns the index of a node, and adds the node if it is not known yet. */
+    /** Returns the index that a node has reported, and adds the node if it is not known yet. */
     HeldIndex of(final int peerId) {
         for (final HeldIndex peer : known) {
             if (peer.nodeId == peerId) {

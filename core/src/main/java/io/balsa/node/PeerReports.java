@@ -9,7 +9,7 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends and receives the report with which each connection between two members begins. It contains:
+ * Sends and receives the report with which each connection between two members begins. The report contains:
  *
  * <ul>
  *   <li>the zone of the sender, see {@link Zones}
@@ -36,7 +36,7 @@ final class PeerReports implements IndexReportHandler {
         private final int nodeId;
         private final PeerIndexes.HeldIndex held;
         private long heardIndex;
-        /** The origin (the random number that identifies a log) of the peer's log when the peer reported {@code heardIndex}. */
+        /** The origin of the peer's log when the peer reported {@code heardIndex}. An origin is a random number that identifies a log. */
         private long heardOrigin;
 
         private int commandVersion = UNHEARD;
@@ -103,8 +103,8 @@ final class PeerReports implements IndexReportHandler {
                 continue;
             }
             // Since the peer's report, this node may have received the log that the report refers to. Compare with the
-            // peer's origin at the time of the report. Its current origin is unknown while it is disconnected, and an
-            // unknown origin matches every origin.
+            // peer's origin at the time of the report. The peer's current origin is unknown while it is disconnected,
+            // and an unknown origin matches every origin.
             if (peer.heardOrigin == origins.numberOf(nodeId)) {
                 remember(peer);
             }

@@ -30,7 +30,7 @@ final class PreferredLeader {
      * because a node that has just started may soon be stopped again.
      */
     private static final int FIRST_WAIT = 10;
-    /** Maximum time between two transfers to a node, in election timeouts. */
+    /** Maximum time that the leader waits before it repeats a transfer to a node, in election timeouts. */
     private static final int LONGEST_WAIT = 1_000;
 
     private static final int GROWTH = 4;
@@ -38,7 +38,7 @@ final class PreferredLeader {
     private final int electionTicks;
     private final int stallTicks;
     private final IntPredicate isConnected;
-    /** The nodes with a higher priority than this one, the highest first. */
+    /** The nodes with a higher priority than this node, the highest first. */
     private final Successor[] successors;
     /** Number of ticks for which this node has been leader. */
     private long ownTicks;

@@ -50,7 +50,7 @@ final class ProgressTimes {
         return applyTimes;
     }
 
-    /** Records that the leader has appended a batch, which it received at the given time. */
+    /** Records that the leader has appended a batch. The leader received the batch at the given time. */
     void onAppended(final long firstIndex, final long lastIndex, final long atNs) {
         if (batchCount == 0) {
             recordedIndex = firstIndex - 1;
@@ -94,7 +94,7 @@ final class ProgressTimes {
         batchCount = 0;
     }
 
-    /** Returns the slot of a batch, counted from the oldest one. */
+    /** Returns the slot of a batch. The number {@code batch} is counted from the oldest batch. */
     private int slot(final int batch) {
         return (firstBatch + batch) & (SLOTS - 1);
     }

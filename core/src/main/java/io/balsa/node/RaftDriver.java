@@ -39,11 +39,11 @@ final class RaftDriver {
      * Executes the outputs of the core, and returns the amount of work. Two steps come first:
      *
      * <ul>
-     *   <li>If this node may lose leadership, the listeners are notified. This comes first because an outgoing message may help to elect
+     *   <li>If this node might lose leadership, the listeners are notified. This comes first because an outgoing message may help to elect
      *       another node.
-     *   <li>If this node may vote again, the record that it has lost acknowledged entries is removed from its disk. This comes first
-     *       because an outgoing message may tell the leader that this node has all entries. The cluster may then need this node's vote,
-     *       even after a crash.
+     *   <li>If this node is allowed to vote again, the record that it has lost acknowledged entries is removed from its disk. This comes
+     *       first because an outgoing message may tell the leader that this node has all entries. The cluster may then need this node's
+     *       vote, even after a crash.
      * </ul>
      */
     int drain(final long nowNs) {

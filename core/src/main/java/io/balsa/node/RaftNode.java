@@ -37,13 +37,13 @@ import org.jspecify.annotations.Nullable;
  * {@link ThreadingMode#INVOKER}. Ownership: the node closes the state machine.
  *
  * <p>Errors: if the node cannot start, {@link #launch} throws an exception whose message is one line and says what to do. If the node stops
- * later because of an error, the {@link FatalErrorPolicy} gets it.
+ * later because of an error, the {@link FatalErrorPolicy} gets that error.
  */
 public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     private static final int GRACEFUL_STOP_TIMEOUT_MS = 5_000;
-    /** Maximum time to finish writing or loading a snapshot when the node is closed. After that, its thread is interrupted. */
+    /** Maximum time to finish writing or loading a snapshot when the node is closed. After that, the snapshot thread is interrupted. */
     private static final int SNAPSHOT_TIMEOUT_MS = 5_000;
-    /** Time until the next attempt to start a thread. */
+    /** Pause between two attempts to start a thread. */
     private static final long RETRY_NS = 100_000_000L;
     /** Close timeout for threads that must never be interrupted: an interrupt would close the file that they write or sync. */
     private static final int NO_TIMEOUT = 0;
@@ -92,7 +92,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         invokedAgents = threaded ? null : new InvokedAgents(parts, this::onError, this::onSnapshotError);
     }
 
-    /** Starts a node. After a fatal error, the node writes it to the event log and stops. */
+    /** Starts a node. If a fatal error occurs, the node writes the error to the event log and stops. */
     public static RaftNode launch(final NodeConfig config, final StateMachine stateMachine) {
         return launch(config, stateMachine, FatalErrorPolicy.log());
     }
@@ -170,8 +170,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Sends a command to the cluster, which commits and applies it exactly once. Any node may be the leader. The command passes the same
-     * checks as a command from any other client, but reaches this node through memory.
+     * Sends a command to the cluster, which commits and applies it exactly once. This node need not be the leader. The command passes the
+     * same checks as a command from any other client, but reaches this node through memory.
      *
      * <p>The future completes like that of {@link io.balsa.client.BalsaClient#commandAsync}, on one thread that all commands and queries of
      * this object share. A {@linkplain io.balsa.client.BalsaClient#of separate client} has its own thread and also offers blocking calls.
@@ -193,7 +193,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
 
     /**
      * Like {@link #query(byte[])}, but the caller chooses how fresh the answer must be. This node itself answers local queries, even if it
-     * is not the leader or there is none. These queries see all entries up to {@link #appliedIndex}.
+     * is not the leader or there is no leader. These queries see all entries up to {@link #appliedIndex}.
      */
     public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
         return ownClient.get().queryAsync(query, mode);
@@ -235,7 +235,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
 
     /**
      * Runs one duty cycle without waiting. Only for {@link ThreadingMode#INVOKER}. An error that stops the node is reported to its
-     * {@link FatalErrorPolicy}, as in the other modes. Only an {@link Error} during disk work is also thrown.
+     * {@link FatalErrorPolicy}, as in the other modes. This method throws it only if it is an {@link Error} in disk work.
      *
      * @return amount of work done; 0 if there was none, or if the node has stopped
      */
@@ -317,12 +317,12 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * Closes the node. Open requests of {@link #submit} and {@link #query} fail. If the node is the leader, it first transfers leadership.
      * It then stops the agents, makes the log durable, and closes ports and files. Further calls have no effect.
      *
-     * <p>The method returns after all this is done. If one of the node's own threads calls it, it returns at once, because a thread cannot wait
-     * for its own end. This can happen in the state machine, or in a callback of a future. Use {@link #awaitStop} to wait in this case.
-     * A call from inside {@link #doWork} also returns at once; the node is closed when {@code doWork} returns.
+     * <p>The method returns after all this is done. But it returns at once if one of the node's own threads calls it, because a thread
+     * cannot wait for its own end. This can happen in the state machine, or in a callback of a future. Use {@link #awaitStop} to wait in
+     * this case. A call from inside {@link #doWork} also returns at once; the node is closed when {@code doWork} returns.
      *
-     * <p>The method waits for the current call of the state machine and the current sync, even if they take long. If the caller is
-     * interrupted, it still waits, and its thread stays interrupted.
+     * <p>The method waits for the current call of the state machine and the current sync, even if they take long. An interrupt does not end
+     * the wait, and the caller's thread stays interrupted.
      */
     @Override
     public void close() {

@@ -44,8 +44,8 @@ final class RaftStorage {
     }
 
     /**
-     * Appends the first entry of a term. In a new log, this entry contains the origin of the log. Otherwise it contains the random stamps
-     * with which {@code TermStamps} detects a term with two leaders.
+     * Appends the first entry of a term. In a new log, this entry contains the origin of the log. An entry without the origin contains the
+     * random stamps with which {@code TermStamps} detects a term with two leaders.
      */
     void appendTermStart(final long index, final long term) {
         // If this log has no room, leave out the origin: the other disks may be full too, and would then accept only

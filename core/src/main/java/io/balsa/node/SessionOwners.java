@@ -10,7 +10,7 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides on the leader which owner a session gets, and which clients may use it; see {@link SessionUsers}.
+ * Runs on the leader, and decides which owner a session gets and which clients may use the session; see {@link SessionUsers}.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -23,7 +23,7 @@ final class SessionOwners implements SessionGuard {
     private final NanoClock clock;
     /** A leader that cannot reach a majority steps down within this time. */
     private final long stepDownNs;
-    /** The highest unknown session id that a client has used. The next field has the time of its first use. */
+    /** The highest unknown session id that a client has used. The next field has the time at which that id was first used. */
     private long unknownId;
 
     private long unknownSinceNs;

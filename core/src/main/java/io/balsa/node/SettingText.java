@@ -23,7 +23,7 @@ final class SettingText {
 
     private SettingText() {}
 
-    /** Returns the text that {@link #directory} reads as this directory. */
+    /** Returns the text from which {@link #directory} returns the given directory. */
     static String of(final Path directory) {
         final String path = directory.toString();
         return isForAShell(path) ? asItStands(path) : path;
@@ -79,7 +79,7 @@ final class SettingText {
                 .toArray();
     }
 
-    /** Like {@link #ids}, but an empty text or a single 0 means no node. */
+    /** Like {@link #ids}, but an empty text or a single 0 means an empty list. */
     static int[] optionalIds(final String key, final String value) {
         return value.isEmpty() || value.equals("0") ? new int[0] : ids(key, value);
     }

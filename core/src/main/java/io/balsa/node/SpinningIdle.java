@@ -20,7 +20,7 @@ final class SpinningIdle implements IdleStrategy {
     /**
      * Creates the strategy. The thread is assumed to be busy at first.
      *
-     * @param spinNs time to check for work in nanoseconds, 0 to sleep immediately
+     * @param spinNs how long the thread checks for work, in nanoseconds; 0 to sleep immediately
      * @param sleep strategy to use after this time
      */
     SpinningIdle(final NanoClock clock, final long spinNs, final IdleStrategy sleep) {

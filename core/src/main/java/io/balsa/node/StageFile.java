@@ -18,7 +18,7 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The stage times that a node has written to its data directory. They can be read while the node runs or later.
+ * The stage times that a node has written to its data directory. They can be read while the node runs, and after it has stopped.
  *
  * <pre>
  *   0                 512        576                 512 + 64 * capacity

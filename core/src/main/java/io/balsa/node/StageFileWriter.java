@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: {@link #doWork} runs on one thread. {@link #close} is called after that thread has ended.
  *
- * <p>Errors: if the file cannot be created or written, for example because the disk is full, the node works without it. The error is logged,
- * and no more samples are written.
+ * <p>Errors: if the file cannot be created or written, for example because the disk is full, the node works without the file. The error is
+ * logged, and no more samples are written.
  */
 final class StageFileWriter implements Agent, AutoCloseable {
     private final StageRecorder recorder;

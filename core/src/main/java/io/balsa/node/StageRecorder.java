@@ -134,8 +134,8 @@ final class StageRecorder {
         }
         final long nowNs = clock.nanoTime();
         final long endNumber = numberAfter(untilIndex);
-        // Skip finished samples, because the other thread may be writing them to the file. A stage is reported for a
-        // finished sample only if the cluster has a single voter. That voter may answer the client before it sends the
+        // Skip finished samples, because the other thread may be writing them to the file. A finished sample can reach
+        // another stage only if the cluster has a single voter. That voter may answer the client before it sends the
         // entry to its learners.
         long number = Math.max(numberAfter(reachedIndex[stage.ordinal()]), finished.getPlain());
         for (; number < endNumber; number++) {
@@ -187,8 +187,8 @@ final class StageRecorder {
     }
 
     /**
-     * Updates the finished samples. A leader may answer before its own sync has ended, so a sample is finished only after both the answer
-     * and the sync.
+     * Advances the number of the first unfinished sample. A leader may answer before its own sync has ended, so a sample is finished only
+     * after both the answer and the sync.
      */
     private void finish() {
         final long number = numberAfter(

@@ -3,8 +3,8 @@ package io.balsa.node;
 import io.balsa.codec.sbe.storage.StageSampleDecoder;
 
 /**
- * The times at which a command reached each {@link CommandStage} on the leader, in nanoseconds of its monotonic clock. On Linux, all
- * processes of a machine use the same clock.
+ * The times at which a command reached each {@link CommandStage} on the leader, in nanoseconds of the leader's monotonic clock. On Linux,
+ * all processes of a machine use the same clock.
  *
  * @param index log index of the command
  * @param sentNs time of {@link CommandStage#SENT}; {@link #NEVER} in a cluster with one node
@@ -21,7 +21,7 @@ public record StageSample(
     /** Value for a stage that was not reached. */
     public static final long NEVER = StageSampleDecoder.sentNsNullValue();
 
-    /** Returns the time from the ingress ring to the client's socket in nanoseconds. */
+    /** Returns the nanoseconds from the request's arrival in the ingress ring until the answer was written to the client's socket. */
     public long totalNs() {
         return answeredNs - receivedNs;
     }

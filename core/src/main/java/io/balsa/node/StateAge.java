@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Measures how old the state of this node is.
  *
- * <p>If the node has applied everything that its leader has committed, its state is up to date. Otherwise it records the commit index of
- * the leader and the current time. When it has applied the entries up to this index, the age of its state counts from the recorded time.
- * The node then records the leader's commit index and the time again. While it knows no leader, the state gets older.
+ * <p>If the node has applied everything that its leader has committed, its state is up to date. Otherwise the node records the commit index
+ * of the leader and the current time. When it has applied the entries up to this index, the age of its state counts from the recorded time.
+ * The node then records the leader's commit index and the time again. While the node knows no leader, the state gets older.
  *
  * <p>A node needs some ticks to notice that its leader is gone, and a paused process has no ticks. So directly after a pause, the node may
  * believe that a very old state is up to date. {@link #provenNs} avoids this error: it does not count the state as up to date during the

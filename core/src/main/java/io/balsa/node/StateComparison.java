@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Compares the state of this node with the states of the other members, and reports replicas that differ. The usual cause is a state machine
  * that is not deterministic.
  *
- * <p>All nodes take {@linkplain StateHashes hashes} at the same indexes, and send the newest one to each other. If a node has not reached
- * the index of a received hash yet, it compares the hash later. To prevent false reports, it compares only under these conditions:
+ * <p>All nodes take {@linkplain StateHashes hashes} at the same indexes, and each node sends its newest hash to the others. If a node has
+ * not reached the index of a received hash yet, it compares the hash later. To prevent false reports, it compares only under these
+ * conditions:
  *
  * <ul>
  *   <li>Both nodes have the same log.
@@ -149,7 +150,8 @@ final class StateComparison implements StateHashHandler {
     }
 
     /**
-     * Adds to a status reply how many members have a different state, and where the earliest difference began, see {@link StateDifference}.
+     * Writes into a status reply the number of members with a different state, and where the earliest difference began; see
+     * {@link StateDifference}.
      */
     void fill(final StatusReplyEncoder reply) {
         int count = 0;

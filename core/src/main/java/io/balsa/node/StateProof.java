@@ -13,7 +13,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>For queries with a maximum age, this node must know a time at which its state contained everything committed. So it records the
  * current time and requests a read from the core, as for a linearizable query. When it has applied the confirmed index, its state is at
  * least as new as the recorded time. This recorded time is called the <em>proof</em>. All queries use the proof until it is too old. The
- * node renews the proof after half the maximum age, so queries normally do not wait.
+ * node renews the proof when it has reached half the maximum age, so queries normally do not wait.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -25,7 +25,7 @@ final class StateProof {
     private final Transport transport;
     private final ApplyAgent apply;
 
-    /** Whether there was a proof since the start of the node. */
+    /** Whether this node has obtained a proof since it started. */
     private boolean isProven;
     /** The proof: the state contains everything that was committed up to this time. */
     private long provenAtNs;
@@ -47,8 +47,8 @@ final class StateProof {
 
     /**
      * Returns whether the leader, which may be this node, can confirm reads. With older versions of the peer protocol, a follower cannot
-     * ask its leader to confirm a read. A node that has lost entries is not allowed to ask until all other voters have confirmed the
-     * leader. That can take long, so clients should use another node. A leader confirms no reads while it cannot commit an entry of its
+     * ask its leader to confirm a read. A node that has lost entries is not allowed to ask until all other voters have confirmed who the
+     * leader is. That can take long, so clients should use another node. A leader confirms no reads while it cannot commit an entry of its
      * term, for example because other disks are full.
      */
     boolean canAsk() {

@@ -12,8 +12,8 @@ import io.balsa.monitoring.TimeDistribution;
 import io.balsa.node.snapshot.SnapshotWork;
 
 /**
- * Publishes the progress of the core, the log and the state machine. Other threads read it from {@link NodeStatus}, and clients get it in a
- * status reply.
+ * Publishes the progress of the core, the log and the state machine. Other threads read this progress from {@link NodeStatus}, and clients
+ * get it in a status reply.
  *
  * <p>Threading: the consensus duty cycle.
  */

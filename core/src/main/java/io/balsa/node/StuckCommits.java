@@ -15,8 +15,8 @@ import io.balsa.consensus.quorum.VoteResult;
  * after it has committed an entry of its own term. That is impossible while the others have no space for the leader's earlier entries.
  *
  * <p>So the next leader must have exactly the entries that a majority stores. A node with fewer entries gets too few votes. A node with
- * more entries cannot commit them. A normal election would often choose an unsuitable node. So this leader asks a suitable node to take
- * over.
+ * more entries cannot commit the additional ones. A normal election would often choose an unsuitable node. So this leader asks a suitable
+ * node to take over.
  *
  * <p>If there is no suitable node, this node stays leader, rejects writes, and answers queries. If it cannot even answer queries, it steps
  * down, but only if the other nodes can form a majority without it.

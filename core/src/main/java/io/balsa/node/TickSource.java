@@ -33,7 +33,7 @@ final class TickSource {
         return missedTicks;
     }
 
-    /** Returns the time until the next tick in nanoseconds, at least 0. */
+    /** Returns the nanoseconds from {@code nowNs} until the next tick, at least 0. */
     long untilNextNs(final long nowNs) {
         return Math.max(0, nextTickNs - nowNs);
     }

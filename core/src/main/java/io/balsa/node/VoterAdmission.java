@@ -16,8 +16,8 @@ import java.util.function.ToLongFunction;
  * if there would be no majority without that voter. For example, the voter may have lost its disk.
  *
  * <p>A voter without the log could leave the cluster permanently without a leader. For example, node 1 is the only voter and adds node 2,
- * whose disk was emptied. Node 2 does not vote until it has all entries. If node 1 crashes before that, it needs the vote of node 2 to
- * become leader again.
+ * whose disk was emptied. Node 2 does not vote until it has all entries. If node 1 crashes before that, it cannot become leader again,
+ * because it needs the vote of node 2.
  *
  * <p>So each new voter starts as a learner and must acknowledge two membership entries. The first acknowledgement shows that the learner
  * has everything that was committed before. The second entry tells the learner that the first entry is committed. After that, the learner
@@ -83,7 +83,7 @@ final class VoterAdmission {
         return wanted;
     }
 
-    /** Returns the index up to which entries were committed when the change was requested. */
+    /** Returns the commit index at the time when the change was requested. */
     long startIndex() {
         return startIndex;
     }
@@ -99,8 +99,8 @@ final class VoterAdmission {
     }
 
     /**
-     * Returns the number of ticks without progress of a new voter. Ticks during a snapshot transfer do not count, unless the voter rejected
-     * the previous snapshot.
+     * Returns the number of ticks for which a new voter has made no progress. Ticks during a snapshot transfer do not count, unless the
+     * voter rejected the previous snapshot.
      */
     int idleTicks() {
         return idleTicks;
@@ -133,7 +133,7 @@ final class VoterAdmission {
      * Continues the change as far as possible.
      *
      * @param append appends a change to the log and returns its index or a {@link Refusal}
-     * @return index of the requested change, 0 while it waits, or a {@link Refusal}
+     * @return log index of the requested change, 0 while the change waits, or a {@link Refusal}
      */
     long proceed(final ToLongFunction<MembershipChange> append) {
         if (!raft.isLeader() || raft.term() != term) {

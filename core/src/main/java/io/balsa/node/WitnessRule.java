@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ensures that the nodes with the setting {@link NodeSetting#WITNESS} are exactly the witnesses of the membership. The core knows only the
- * membership. The package page describes what else differs on a witness.
+ * membership. The documentation of this package describes how else a witness differs from a full node.
  *
  * <p>A witness joins as a learner, like any node. While it is a learner, it may get entries that the leader then loses in a crash. The
- * witness would then reject all candidates, because its log is longer than theirs. So a witness is added only if the <em>full</em> voters,
- * which store the data, are a majority without it.
+ * witness would then vote for no candidate, because its log is longer than theirs. So a witness is added only if the <em>full</em> voters,
+ * which store the data, are a majority without the witness.
  *
  * <p>Threading: the consensus duty cycle.
  */

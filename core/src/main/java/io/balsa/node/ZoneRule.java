@@ -30,7 +30,7 @@ final class ZoneRule {
 
     /** Number of open requests to lift the rule. */
     private int liftCount;
-    /** Term whose first commit needs only one zone, 0 for none. */
+    /** Term in which the leader may commit its first entry although only one zone stores it, 0 for none. */
     private long startingTerm;
 
     ZoneRule(final int nodeId, final Raft raft, final IntPredicate isConnected) {
@@ -64,7 +64,7 @@ final class ZoneRule {
                 > 1;
     }
 
-    /** Returns the zone of each member, for messages. */
+    /** Returns a text with the zone of each member, for use in error messages. */
     String describe() {
         return members()
                 .mapToObj(memberId -> memberId + "="

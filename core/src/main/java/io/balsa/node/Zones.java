@@ -8,8 +8,9 @@ import org.agrona.collections.Int2IntHashMap;
 /**
  * Passes the zones of the members to the core. A zone is a data centre or a rack, see {@link NodeSetting#ZONE}.
  *
- * <p>Each node reports its zone at the start of each connection. The other nodes do not store it on disk: a leader needs only the zones of
- * the members that acknowledge its entries. The log contains only whether commits need two zones, see {@link ZoneRule}.
+ * <p>Each node reports its zone at the start of each connection. The other nodes do not store the zone on disk: a leader needs only the
+ * zones of the members that acknowledge its entries. The log contains no zones; it only says whether commits need two zones, see
+ * {@link ZoneRule}.
  *
  * <p>Threading: the consensus duty cycle.
  */

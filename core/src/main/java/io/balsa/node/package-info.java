@@ -34,7 +34,7 @@
  * <p>A {@link io.balsa.node.LeadershipListener} is notified when its node becomes leader. The listener is also notified when the node may
  * lose leadership. This notification comes before another node can be elected. To ensure this, {@code LeadershipNotice} asks the core
  * whether this leader has a lease. Voters that run the first release of Balsa do not respect leases. So there is no lease while such a
- * voter is connected. Renewing a lease needs messages. So a leader renews it only if there are listeners, or queries with
+ * voter is connected. To renew a lease, the leader must send messages. So a leader renews it only if there are listeners, or queries with
  * {@link io.balsa.client.ReadMode#LEASE}.
  *
  * <h2>Snapshots</h2>
@@ -50,7 +50,7 @@
  * <p>The log can be compacted only after a new snapshot. So a node takes a snapshot while the disk still has space for it. The log must
  * leave this space free ({@code SnapshotSpace}).
  *
- * <p>The node allocates disk space before it needs it. While a leader has no space for the next log segment, it rejects writes but still
+ * <p>The node allocates disk space before it needs it. If a leader has no space for the next log segment, it rejects writes but still
  * answers queries. It also asks another node, which may have space, to become leader. A follower without space ignores appends, and the
  * leader sends them again later. Leader and follower continue automatically when there is space. Until then, the follower rejects reads
  * that need the missing entries, and clients then ask another node ({@code StrandedReads}).
@@ -95,7 +95,7 @@
  *   <li>{@code PeerIndexes} stores the highest committed index that each other member has reported. {@code PeerReports} sends this index back to
  *       the member on each new connection, before any vote request.
  *   <li>{@code FirstElection} gives the other members time to connect before a node without data starts an election. This matters if
- *       members were added later: nodes with emptied disks can then be a majority of the first members.
+ *       members were added later: nodes with emptied disks can then be a majority of the initial members.
  * </ul>
  *
  * <h2>Two logs of one cluster</h2>
@@ -116,8 +116,8 @@
  *   <li>A log has no origin, for example after the upgrade of an old cluster. The next leader that supports origins adds an origin. If the
  *       first entries are already deleted, or if disks are full, the leader must wait. It then adds the origin only when all members are
  *       connected, support origins and have disk space.
- *   <li>A client learns the origin only when it connects to a leader. The client may never have learned an origin, because the log had none
- *       yet. It then keeps its session even after all nodes were emptied. If a client has learned an origin and a new leader reports a
+ *   <li>A client learns the origin only when it connects to a leader. If the log had no origin at that time, the client has learned none.
+ *       The client then keeps its session even after all nodes were emptied. If a client has learned an origin and a new leader reports a
  *       different one, the client opens a new session.
  *   <li>A node does not know yet that the first entry of its log is committed. Another log may then replace this node's log, because Raft
  *       may replace any entry that is not known to be committed.
@@ -140,9 +140,9 @@
  *                       `-> DURABLE      on the leader's own disk, in parallel
  * </pre>
  *
- * <p>All commands of a batch have the same times, because the times are those of the duty cycle. The waiting time in the ingress ring is
- * measured only from the previous duty cycle, not from the arrival of the request. So the measured time is too short if the core accepted
- * no requests for several cycles.
+ * <p>All commands of a batch have the same times, because the times are those of the duty cycle. The measured waiting time in the ingress
+ * ring starts at the previous duty cycle, not at the arrival of the request. So the measured time is too short if the core accepted no
+ * requests for several cycles.
  *
  * <p>Recording costs very little. Most of the cost is reading the clock, which happens once per stage for a whole batch.
  *

@@ -6,8 +6,8 @@ package io.balsa.typed;
  * <p>All nodes must get the same results, so:
  *
  * <ul>
- *   <li>Equal objects give equal bytes, on every machine. Take care with the order of a {@link java.util.HashMap}: the order depends on what the
- *       map held before.
+ *   <li>Equal objects give equal bytes, on every machine. Do not rely on the iteration order of a {@link java.util.HashMap}: the order
+ *       depends on what the map held before.
  *   <li>Equal bytes give equal objects. A field that is missing must not be filled from a clock, a random source, or the time zone.
  *   <li>New builds must be able to read the bytes that old builds wrote, because these bytes stay in the log and in snapshots. So do not
  *       rename or remove a field.

@@ -9,7 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The bytes of a command: the version that it needs, and the command as the codec has encoded it. The package page shows the layout.
+ * The bytes of a command: the version that it needs, and the command as the codec has encoded it. The documentation of this package shows
+ * the layout.
  *
  * <p>The text of a rejection is part of the replicated state, so all releases must use the same text.
  */
@@ -57,8 +58,8 @@ final class CommandBytes {
             // Catch checked exceptions, too. A codec that is written in Kotlin, for example, can throw them.
             warn(entry.index(), e);
             final CommandRejectedException rejection = unreadable();
-            // Keep the cause. The node inspects it, and stops if it is an error of this machine, such as a lack of
-            // memory.
+            // Keep the cause. The node inspects the cause, and stops if the cause is an error of this machine, such as
+            // a lack of memory.
             rejection.initCause(e);
             throw rejection;
         }

@@ -31,7 +31,7 @@ public final class SbeCodec<T> implements Codec<T> {
     private final int schemaId;
     private final Map<Integer, Message<? extends T>> messages;
 
-    /** Creates a codec that has no messages yet. */
+    /** Creates a codec that supports no message types yet. */
     public SbeCodec(final int schemaId) {
         this(schemaId, Map.of());
     }
@@ -42,7 +42,7 @@ public final class SbeCodec<T> implements Codec<T> {
     }
 
     /**
-     * Returns a codec that has one more message.
+     * Returns a codec that supports one more message type.
      *
      * @param encode returns the bytes of a message, including its header
      */

@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   <li>Check a command before you change anything. An exception does not undo changes.
  * </ul>
  *
- * <p>If a new build adds a command or applies one differently, it must raise {@link StateMachine#commandVersion}; see
+ * <p>If a new build adds a command or applies one differently, the build must raise {@link StateMachine#commandVersion}; see
  * {@link Codecs#needing}.
  *
  * <p>Every method of {@link StateMachine} can be overridden. If saving the state takes longer than some tens of milliseconds, override
@@ -43,7 +43,8 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
     /**
      * Applies a committed command, once, and returns its result.
      *
-     * <p>To reject a command, throw a {@link CommandRejectedException} before anything is changed. The client gets its message.
+     * <p>To reject a command, throw a {@link CommandRejectedException} before anything is changed. The client gets the message of the
+     * exception.
      *
      * @param entry the position of the command in the log; borrowed until the method returns
      */
@@ -53,7 +54,8 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
     R query(Q query);
 
     /**
-     * Returns the whole state as bytes, for a snapshot. Snapshots let the node delete old parts of the log, so that it starts quickly.
+     * Returns the whole state as bytes, for a snapshot. Snapshots let the node delete old parts of the log, so that the node starts
+     * quickly.
      *
      * <p>The node applies no command while this method runs, so the state cannot change. The node also does no other work, so this method should
      * take less than 100 ms.
@@ -63,7 +65,7 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
     byte[] save();
 
     /**
-     * Replaces the whole state with a state that {@link #save} returned, on this node or another one.
+     * Replaces the whole state with a state that {@link #save} has returned. That call may have run on this node or on another one.
      *
      * <p>The state may come from an earlier build. During a rolling upgrade it may also come from the next build. This is possible only until
      * the new command version is active.

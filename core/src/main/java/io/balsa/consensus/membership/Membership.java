@@ -31,11 +31,11 @@ package io.balsa.consensus.membership;
  * </ul>
  *
  * <p>The disadvantage is a lower availability. If only the leader and witnesses have an entry, the entry is unavailable while the leader is
- * down. Meanwhile, the witnesses reject candidates without the entry. A witness gets an entry only after the leader has synced it.
+ * down. Meanwhile, the witnesses reject candidates that lack the entry. A witness gets an entry only after the leader has synced it.
  *
  * <p>While there are witnesses, remove or demote a full voter only through a joint membership
- * ({@link MembershipChange.Transition#IMPLICIT}). With a direct change, that voter may become leader meanwhile and commit its own removal
- * with witnesses alone. The witnesses would then reject all other candidates.
+ * ({@link MembershipChange.Transition#IMPLICIT}). Without a joint membership, that voter might become leader during the change, and commit
+ * its own removal with witnesses alone. The witnesses would then reject all other candidates.
  *
  * <p>Threading: immutable. Ownership: array arguments and results are copies.
  */
@@ -118,7 +118,7 @@ public final class Membership {
     }
 
     /**
-     * Returns this membership with exactly these nodes as witnesses.
+     * Returns a copy of this membership in which exactly these nodes are witnesses.
      *
      * @param witnesses voters or outgoing voters; at most half of the voters in each half
      * @throws IllegalArgumentException if these nodes cannot be witnesses
@@ -159,7 +159,10 @@ public final class Membership {
         return NodeIds.contains(voters, nodeId) || NodeIds.contains(outgoingVoters, nodeId);
     }
 
-    /** Returns whether the node is a voter that stores no payloads. It receives only metadata and the payloads of membership entries. */
+    /**
+     * Returns whether the node is a voter that stores no payloads. Such a node receives only metadata and the payloads of
+     * membership entries.
+     */
     public boolean isWitness(final int nodeId) {
         return NodeIds.contains(witnesses, nodeId);
     }
@@ -304,8 +307,8 @@ public final class Membership {
     }
 
     /**
-     * Returns the sorted set itself for {@link MembershipChanger}, not a copy. It must not be changed. The same applies to the next
-     * methods.
+     * Returns the sorted set itself, not a copy. It is meant for {@link MembershipChanger}, and must not be changed. The same applies to
+     * the next methods.
      */
     int[] voterSet() {
         return voters;

@@ -5,7 +5,7 @@ package io.balsa.consensus.membership;
  * membership to the new one.
  *
  * <p>A change without operations and with {@link Transition#AUTO} ends a joint membership. The changes from {@link #twoZones} also have no
- * operations, but do not end it.
+ * operations, but they do not end a joint membership.
  *
  * <p>Threading: immutable; its builder belongs to one thread.
  */
@@ -30,8 +30,7 @@ public final class MembershipChange {
     /** How the change is made. */
     public enum Transition {
         /**
-         * Without a joint membership if there is at most one operation. Otherwise through a joint membership that the leader ends
-         * automatically.
+         * A change with at most one operation uses no joint membership. A larger change uses one, and the leader ends it automatically.
          */
         AUTO,
         /** Through a joint membership that the leader ends automatically. */
@@ -83,7 +82,7 @@ public final class MembershipChange {
         return isNeeded ? REQUIRE_ZONES : LIFT_ZONES;
     }
 
-    /** Returns a direct change with one operation. */
+    /** Returns a change that has one operation and uses no joint membership. */
     public static MembershipChange of(final Operation operation, final int nodeId) {
         return builder().add(operation, nodeId).build();
     }
@@ -126,7 +125,7 @@ public final class MembershipChange {
         return zoneRule != ZoneRule.KEEP;
     }
 
-    /** Returns whether this change requires two zones for commits. */
+    /** Returns whether this change turns on the rule that commits need two zones. */
     public boolean needsTwoZones() {
         return zoneRule == ZoneRule.REQUIRE;
     }

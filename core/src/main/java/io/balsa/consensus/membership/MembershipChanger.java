@@ -7,8 +7,8 @@ import io.balsa.consensus.membership.MembershipRefusedException.Reason;
  *
  * <p>Operations are idempotent. Adding an existing member or removing an unknown one changes nothing.
  *
- * <p>A witness stays a witness until it is removed, and a voter never becomes a witness. Otherwise, the leader could apply the change
- * earlier than the node itself. The node would then get entries without payloads, and treat them as complete. It might become a candidate
+ * <p>A witness stays a witness until it is removed, and a voter never becomes a witness. Otherwise, the leader could apply such a change
+ * before the affected node does. The node would then get entries without payloads, and treat them as complete. It might become a candidate
  * with that log. To change its kind, a node must be removed and added again with an empty log. It should get a new id.
  *
  * <p>Threading: stateless.
@@ -56,7 +56,7 @@ public final class MembershipChanger {
     }
 
     /**
-     * Applies any number of operations and keeps the old voters as the outgoing half.
+     * Enters a joint membership: applies any number of operations, and keeps the old voters as the outgoing half.
      *
      * @param autoLeave whether the leader ends the joint membership automatically
      * @throws MembershipRefusedException if the membership is joint or has no voters, or if no voter would remain

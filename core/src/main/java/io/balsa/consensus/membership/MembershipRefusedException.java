@@ -14,11 +14,11 @@ public final class MembershipRefusedException extends RuntimeException {
         ALREADY_JOINT("config is already joint"),
         /** The current membership has no voters for the outgoing half. */
         ZERO_VOTERS("can't make a zero-voter config joint"),
-        /** The change would leave a joint membership, but the membership is not joint. */
+        /** The change asks to end a joint membership, but the membership is not joint. */
         NOT_JOINT("can't leave a non-joint config"),
         /** The log of a witness has no payloads. So a voter cannot become a witness, and a witness cannot become another kind of member. */
         WITNESS("a member can't change between witness and full node"),
-        /** A majority could consist of witnesses, so entries could be committed although no node stores their payloads. */
+        /** A majority could consist only of witnesses, so entries could be committed although no node stores their payloads. */
         TOO_MANY_WITNESSES("a majority could consist only of witnesses"),
         /** There would be more members than {@link Membership#MAX_MEMBERS}. */
         TOO_MANY_MEMBERS("more than " + Membership.MAX_MEMBERS + " members");

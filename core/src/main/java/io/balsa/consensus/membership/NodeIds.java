@@ -39,7 +39,7 @@ final class NodeIds {
      * which it would be inserted.
      */
     static int search(final int[] set, final int id) {
-        // Ids are usually numbered from 1, and this lookup happens for each message.
+        // Try position id - 1 first: ids are usually numbered from 1, and this lookup happens for each message.
         final int likely = id - 1;
         if (likely >= 0 && likely < set.length && set[likely] == id) {
             return likely;

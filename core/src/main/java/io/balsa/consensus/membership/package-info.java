@@ -1,10 +1,10 @@
 /**
  * The members of the cluster and how they change (Raft paper, section 6; dissertation, chapter 4).
  *
- * <p>A {@link io.balsa.consensus.membership.Membership} is a value. It contains the voters and the learners. During a change it can be
- * "joint" and then also contains the outgoing voters. A {@link io.balsa.consensus.membership.MembershipChange} is the change in a log
- * entry. {@link io.balsa.consensus.membership.MembershipChanger} computes the next membership or rejects the change. There are two ways to
- * change a membership:
+ * <p>A {@link io.balsa.consensus.membership.Membership} is a value. It contains the voters and the learners. During a change, the
+ * membership can be "joint" and then also contains the outgoing voters. A {@link io.balsa.consensus.membership.MembershipChange} is the
+ * change in a log entry. {@link io.balsa.consensus.membership.MembershipChanger} computes the next membership or rejects the change. There
+ * are two ways to change a membership:
  *
  * <pre>
  *                  simple: one voter more or less

@@ -10,8 +10,8 @@ package io.balsa.consensus.progress;
  * <p>In {@link ProgressState#PROBE}, at most one append is unacknowledged. In {@link ProgressState#REPLICATE}, the configured limits apply.
  * In {@link ProgressState#SNAPSHOT}, the leader sends no appends.
  *
- * <p>There is no queue of messages. At each drain, the core computes the next message from {@code nextIndex}. Only two facts need a flag:
- * an append that must be sent although there are no new entries, and a heartbeat that must be sent.
+ * <p>There is no queue of messages. At each drain, the core computes the next message from {@code nextIndex}. Only two cases need a flag:
+ * an append must be sent although there are no new entries, or a heartbeat must be sent.
  *
  * <p>Threading: the owner of the core. Source: paper, section 5.3. The three states implement the pipelining of section 10.2 in the
  * dissertation.
@@ -107,7 +107,7 @@ public final class Progress {
         }
     }
 
-    /** Returns whether the leader must wait for an answer of the member before it sends the next append. */
+    /** Returns whether the leader must wait for an answer from the member before it sends the next append. */
     public boolean isPaused() {
         return state == ProgressState.SNAPSHOT || paused;
     }
@@ -240,10 +240,10 @@ public final class Progress {
     }
 
     /**
-     * Handles a rejection: the member does not have the entry before an append.
+     * Handles a rejected append: the member does not have the entry that precedes the append's entries.
      *
      * @param rejectedPrevIndex index of that entry. With 0, the answer rejects nothing, because each log matches before its first entry
-     * @param highestMatchIndex highest index at which the logs may agree
+     * @param highestMatchIndex highest index at which the logs might match
      * @return false if the answer is outdated and has no effect
      */
     public boolean onAppendRejected(final long rejectedPrevIndex, final long highestMatchIndex) {
@@ -271,7 +271,7 @@ public final class Progress {
     }
 
     /**
-     * Handles a member that has lost an unknown number of entries. From now on, only new acknowledgements count. The leader does not send
+     * Handles a member that has lost an unknown number of entries. Its earlier acknowledgements no longer count. The leader does not send
      * the whole log again, because the member may have lost only a few entries.
      */
     public void onForgotten() {
@@ -341,7 +341,7 @@ public final class Progress {
         appendOwed = false;
     }
 
-    /** Handles the report that a snapshot transfer has ended. The answer to the next append shows whether it succeeded. */
+    /** Handles the report that a snapshot transfer has ended. The answer to the next append shows whether the transfer succeeded. */
     public void onSnapshotReport(final boolean succeeded) {
         if (state == ProgressState.SNAPSHOT) {
             snapshotRefused = !succeeded;
@@ -349,7 +349,7 @@ public final class Progress {
         }
     }
 
-    /** Handles a broken connection during a snapshot. The member may have stopped receiving it. */
+    /** Handles a connection that broke during a snapshot transfer. The member may have stopped receiving the snapshot. */
     public void onSnapshotLost() {
         if (state == ProgressState.SNAPSHOT) {
             endSnapshot(false);

@@ -2,7 +2,7 @@ package io.balsa.consensus.progress;
 
 /** How a leader sends entries to a follower. */
 public enum ProgressState {
-    /** The leader does not know yet where the logs agree. It sends one append at a time. */
+    /** The leader does not know yet up to which index the logs agree. It sends one append at a time. */
     PROBE,
     /** The logs agree. The leader sends appends without waiting for the replies. */
     REPLICATE,

@@ -39,8 +39,8 @@ public final class ProgressTracker {
     }
 
     /**
-     * Changes the members. Remaining members keep their progress. For new members, the leader starts at the end of its log. New members
-     * count as active at first, so they have time to answer.
+     * Changes the members. Remaining members keep their progress. For a new member, the leader starts to send from the end of the leader's
+     * log. New members count as active at first, so they have time to answer.
      *
      * @param lastIndex last index of this node's log
      */
@@ -84,12 +84,12 @@ public final class ProgressTracker {
         }
     }
 
-    /** Enables or disables group commit, which requires voters in two zones in addition to a majority. */
+    /** Enables or disables "group commit", which here means that a commit needs voters in two zones, in addition to a majority. */
     public void groupCommit(final boolean on) {
         groupCommit = on;
     }
 
-    /** Returns whether group commit is enabled. */
+    /** Returns whether a commit needs voters in two zones. */
     public boolean groupCommit() {
         return groupCommit;
     }
@@ -135,7 +135,7 @@ public final class ProgressTracker {
         return membership.slotOf(nodeId);
     }
 
-    /** Returns the progress of the member in a slot. It exists only after this node has been leader for the first time. */
+    /** Returns the progress of the member in a slot. The progress exists only after this node has first become leader. */
     public Progress progressAt(final int slot) {
         return progressBySlot[slot];
     }
@@ -160,7 +160,7 @@ public final class ProgressTracker {
         }
     }
 
-    /** Returns the highest index that is durable on a quorum and, with group commit, in two zones. */
+    /** Returns the highest index that is durable on a quorum. If commits need two zones, the index is also durable in two zones. */
     public long committedIndex() {
         for (int slot = 0; slot < valueBySlot.length; slot++) {
             valueBySlot[slot] = progressBySlot[slot].matchIndex();

@@ -33,7 +33,7 @@ public final class JointQuorum {
     /**
      * Returns the result of an election, a pre-vote, or any other yes-or-no question to the members.
      *
-     * @param grantedMask bit {@code i} is set if the member in slot {@code i} agrees; bits of members without a vote are ignored
+     * @param grantedMask bit {@code i} is set if the member in slot {@code i} agrees; bits of members that are not voters are ignored
      * @param rejectedMask bit {@code i} is set if that member rejects; no bit is set in both masks
      */
     public static VoteResult vote(final Membership membership, final long grantedMask, final long rejectedMask) {

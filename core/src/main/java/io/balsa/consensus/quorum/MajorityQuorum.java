@@ -50,7 +50,7 @@ public final class MajorityQuorum {
     }
 
     /**
-     * Returns the state of an election. Without voters, it is won.
+     * Returns the state of an election. If there are no voters, the election counts as won.
      *
      * @param yes number of voters that granted their vote
      * @param no number of voters that rejected; {@code yes + no <= voters}
@@ -85,7 +85,7 @@ public final class MajorityQuorum {
         return medianOf5(x, y, z, v[5], v[6]);
     }
 
-    /** Returns one of the two middle values of four. {@link #innerHigh} returns the other one. */
+    /** Returns one of the two middle values of the four arguments. {@link #innerHigh} returns the other one. */
     private static long innerLow(final long a, final long b, final long c, final long d) {
         return higher(lower(a, b), lower(c, d));
     }
@@ -94,7 +94,10 @@ public final class MajorityQuorum {
         return lower(higher(a, b), higher(c, d));
     }
 
-    /** Returns the lower of two values, which must not be negative. The code avoids a branch, which the processor could not predict. */
+    /**
+     * Returns the lower of two values. Neither value may be negative. The code uses no branch, because the processor could not
+     * predict it.
+     */
     private static long lower(final long a, final long b) {
         return b + belowZero(a - b);
     }

@@ -6,6 +6,6 @@ public enum VoteResult {
     WON,
     /** Too many voters have rejected, so the election cannot be won any more. */
     LOST,
-    /** The result depends on the missing answers. */
+    /** The result depends on answers that have not arrived yet. */
     PENDING
 }

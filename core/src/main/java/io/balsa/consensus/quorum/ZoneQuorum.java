@@ -3,13 +3,13 @@ package io.balsa.consensus.quorum;
 import io.balsa.consensus.membership.Membership;
 
 /**
- * Implements group commit: an entry is committed only if voters in two different zones have it. So the loss of a whole zone, such as a rack
- * or a data centre, does not lose committed entries. This condition is checked in addition to a majority.
+ * Implements the commit rule for zones: an entry is committed only if voters in two different zones have it. So the loss of a whole zone,
+ * such as a rack or a data centre, does not lose committed entries. This condition is checked in addition to a majority.
  *
  * <p>Voters without a zone do not count. Witnesses do not count either, because they store no payloads. The voters of one half of the
  * membership may be in fewer than two zones. The condition could then never be met, so it is not checked for that half. The exception is a
- * membership that {@linkplain Membership#needsTwoZones needs two zones}: the leader then commits nothing. So commits of such a membership
- * are safe even if the leader does not know the zones of disconnected members.
+ * membership that {@linkplain Membership#needsTwoZones needs two zones}: the leader then commits nothing. So with such a membership, a
+ * committed entry is always in two zones, even if the leader does not know the zones of disconnected members.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */
@@ -17,7 +17,7 @@ public final class ZoneQuorum {
     private ZoneQuorum() {}
 
     /**
-     * Returns the highest index that is stored in two zones, or {@link Long#MAX_VALUE} if there is no condition.
+     * Returns the highest index that is stored in two zones, or {@link Long#MAX_VALUE} if the condition is not checked.
      *
      * @param matchBySlot for each slot, the highest index known to be in the log of that member
      * @param zoneBySlot for each slot, the zone of that member, 0 for none
@@ -32,8 +32,8 @@ public final class ZoneQuorum {
     }
 
     /**
-     * Finds the zone with the highest index, and the highest index of all other zones. The second value is the highest index that is stored
-     * in two zones.
+     * Returns the highest index that is stored in two zones. To compute it, the method finds the zone with the highest index, and takes the
+     * highest index among the other zones.
      */
     private static long half(
             final long voters, final long[] matchBySlot, final int[] zoneBySlot, final long withOneZone) {

@@ -17,7 +17,7 @@ import jdk.jfr.Timespan;
  * <p>Threading: stateless.
  */
 public final class FlightEvents {
-    /** A pause of at least this length counts as a stall. It is long enough to delay heartbeats. */
+    /** A pause of at least this length counts as a stall. Such a pause can delay heartbeats. */
     public static final long STALL_NS = 100_000_000L;
 
     /** A custom Java runtime, such as one built with jlink, may not contain the recorder. */

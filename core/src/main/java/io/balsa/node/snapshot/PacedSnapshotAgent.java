@@ -6,8 +6,8 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Limits the speed at which snapshots are written. Snapshots share the disk and its caches with the log. Without the limit, they would
- * delay the syncs of the log, for which clients wait.
+ * Limits the speed at which snapshots are written. Snapshots share the disk and its caches with the log. Without the limit, snapshots would
+ * delay the syncs of the log, and clients wait for those syncs.
  *
  * <p>Threading: the snapshot thread.
  */

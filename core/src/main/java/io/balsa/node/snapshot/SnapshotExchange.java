@@ -84,7 +84,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Returns whether there are messages of the snapshot thread that can be handled now. A message may have to wait for a peer's socket or
+     * Returns whether messages from the snapshot thread can be handled now. A message may have to wait for a peer's socket or
      * for the snapshot loader. It is tried again when the socket or the loader wakes the duty cycle.
      */
     boolean isPending() {
@@ -138,7 +138,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         return isTooOld;
     }
 
-    // ---- Messages of other nodes
+    // ---- Messages from other nodes
 
     @Override
     public void onSnapshotOffer(final int from, final long term, final SnapshotId id, final long leastIndex) {
@@ -146,8 +146,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         if (verdict == SnapshotVerdict.WANTED) {
             onAwaited.accept(from);
         }
-        // Instead of the offered snapshot, accept an older one only if it is beyond this node's commit index. Otherwise
-        // it would add nothing.
+        // This node may receive an older snapshot than the offered one. That is useful only if the older snapshot is
+        // beyond this node's commit index.
         final long leastOfUse = Math.min(id.index(), Math.max(leastIndex, raft.commitIndex() + 1));
         if (verdict == SnapshotVerdict.WANTED
                 && toTransfer(SnapshotRing.Kind.RECEIVE, from, id, leastOfUse, store.discardCount())) {
@@ -180,8 +180,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        // Ignore parts from a member with a different log. This node may have requested them itself, to continue an
-        // earlier transfer.
+        // Ignore parts from a member with a different log. Such parts can arrive if this node has requested them to
+        // continue an earlier transfer.
         if (!hasOtherLog.test(from)) {
             toTransfer.offerPart(from, id, number, buffer, offset, length);
             wakeTransfer.run();
@@ -216,7 +216,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         toTransfer(SnapshotRing.Kind.LEFT, peerId, NO_SNAPSHOT, 0, 0);
     }
 
-    // ---- Messages of the snapshot thread
+    // ---- Messages from the snapshot thread
 
     private boolean onTransferMessage(
             final SnapshotRing.Kind kind,
@@ -249,8 +249,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Returns whether a message was sent or its receiver is disconnected. If the queue of the peer is full, the message waits, so the
-     * snapshot thread does not send faster than the peer reads.
+     * Returns true if a message was sent, and also if its receiver is disconnected. If the queue of the peer is full, the message waits, so
+     * the snapshot thread does not send faster than the peer reads.
      */
     private boolean isSent(final int peerId, final boolean taken) {
         return taken || !publisher().isConnected(peerId);

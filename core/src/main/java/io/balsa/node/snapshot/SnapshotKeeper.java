@@ -21,8 +21,8 @@ import io.balsa.statemachine.StateMemory;
 /**
  * Decides when this node takes a snapshot. Also deletes old log entries, and installs received snapshots.
  *
- * <p>A snapshot is taken after a number of applied entries. Each member does this at different indexes. So the members of a quorum, or
- * members that share a machine or a disk, do not all write at the same time.
+ * <p>A snapshot is taken after a number of applied entries. The members take their snapshots at different indexes. So the members of a
+ * quorum, or members that share a machine or a disk, do not all write at the same time.
  *
  * <p>With large entries, a snapshot is taken earlier: when the log is longer than both a configured limit and the last snapshot
  * (dissertation, 5.1.2). A starting node reads the snapshot and the log. So the log must stay short enough for a fast start, but the node
@@ -37,7 +37,7 @@ import io.balsa.statemachine.StateMemory;
  * accepts none.
  *
  * <p>If the disk has no room for a snapshot, the node deletes entries and older snapshots in the same way. It also deletes the empty files
- * that the log keeps for reuse. If the snapshot that did not fit was its own, the node then tries once more to write it. If a received
+ * that the log keeps for reuse. If the node was taking that snapshot itself, it then tries once more to write the snapshot. If a received
  * snapshot did not fit, the node takes a snapshot of its own. It can then delete more entries before the leader's next offer.
  *
  * <p>Threading: the consensus duty cycle.
@@ -56,7 +56,10 @@ final class SnapshotKeeper {
         REFUSED
     }
 
-    /** Number of ticks between two requests for a snapshot that replaces a damaged one. The node needs it for its next start. */
+    /**
+     * Number of ticks between two requests for a snapshot that replaces a damaged one. The node needs an intact snapshot for its
+     * next start.
+     */
     private static final int REPLACE_TICKS = 50;
 
     /**
@@ -184,7 +187,7 @@ final class SnapshotKeeper {
         }
     }
 
-    /** Handles a received snapshot for which the disk had no room. */
+    /** Handles the case that the disk had no room to receive a snapshot. */
     void onNoRoomToReceive() {
         makeRoom(apply.appliedIndex() > Math.max(failedIndex, newestIndex()));
     }
@@ -323,7 +326,7 @@ final class SnapshotKeeper {
         planNext();
     }
 
-    /** Deletes the log entries that all snapshots cover, except those that a member is known to need. */
+    /** Deletes the log entries that all snapshots cover, but keeps the entries that a member is known to need. */
     private void compact() {
         final boolean isFull = isFull();
         final long firstNeeded = firstNeeded(isFull);
@@ -383,8 +386,8 @@ final class SnapshotKeeper {
         }
         final SnapshotReader snapshot;
         try {
-            // The file is opened before any data is deleted. After that, it stays readable even if a newer snapshot
-            // replaces it.
+            // The file is opened before any data is deleted. Once it is open, it stays readable even if a newer
+            // snapshot replaces it.
             snapshot = store.newReader(file);
         } catch (final StorageException e) {
             return refuse(index, String.valueOf(e.getMessage()));

@@ -9,8 +9,8 @@ import java.util.List;
  * no entries and keeps the log entries that this node will need.
  *
  * <p>Each answer goes to the node that made the offer, even if this node follows another leader of that term. One term can have two leaders
- * if a cluster was started again with empty disks. This node may later follow the offering leader again, which would then still wait for
- * the answer.
+ * if a cluster was started again with empty disks. This node may later follow the offering leader again, and that leader would still be
+ * waiting for the answer.
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only for an offer.
  */
@@ -35,7 +35,7 @@ final class SnapshotOffers {
         add(new Offer(leaderId, term, index, outcomeOf(succeeded)));
     }
 
-    /** Sets the answer of all offers that were waiting for the end of the transfer. */
+    /** Sets the answer to all offers that were waiting for the end of the transfer. */
     void onTransferEnded(final boolean succeeded) {
         offers.replaceAll(offer -> offer.outcome() == Outcome.OPEN
                 ? new Offer(offer.leaderId(), offer.term(), offer.index(), outcomeOf(succeeded))

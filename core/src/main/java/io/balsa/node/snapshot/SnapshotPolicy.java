@@ -5,13 +5,13 @@ package io.balsa.node.snapshot;
  *
  * @param nodeId id of this node
  * @param everyEntries number of applied entries between two snapshots; 0 for snapshots only on request
- * @param mostLogBytes length of the log after which a snapshot is taken earlier, in bytes
+ * @param mostLogBytes length of the log, in bytes, at which a snapshot is taken even if {@code everyEntries} is not reached
  * @param tailEntries number of entries before the oldest snapshot that the log keeps for followers
  * @param segmentBytes length of a log segment in bytes
  * @param leastRoomBytes a log that cannot grow counts as full if it has less room than this, in bytes
  * @param writeBytesPerSecond maximum speed at which a snapshot is written
  * @param prefersFollowers whether the node asks followers for the parts of a snapshot before it asks the leader
- * @param electionTimeoutNs shortest election timeout; the node waits at least as long for a part
+ * @param electionTimeoutNs shortest election timeout; the node waits at least this long for a part of a snapshot
  * @param maxResponseBytes maximum length of a response, which limits the length of the parts that are sent to clients
  * @param isWitness whether this node is a witness, whose snapshots have no state
  */

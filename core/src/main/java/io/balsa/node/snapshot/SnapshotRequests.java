@@ -13,9 +13,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Handles clients that request a snapshot for a backup. The snapshot must include everything that was acknowledged before the request.
  *
  * <p>So each request waits like a linearizable read (dissertation, 6.4). The commit index of this node is not sufficient. It may be too
- * low, because this leader may have been replaced without noticing. It may also be too low on a new leader that has not committed an entry
- * yet. A follower asks its leader. After the read is confirmed and its index is applied, the client gets the applied index, and the node
- * takes a snapshot. The client can then request parts of the file, which {@link SnapshotReads} reads.
+ * low, because this node may not have noticed that another node has become leader. It may also be too low on a new leader that has not
+ * committed an entry yet. A follower asks its leader to confirm the read. After the read is confirmed and its index is applied, the client
+ * gets the applied index, and the node takes a snapshot. The client can then request parts of the file, which {@link SnapshotReads} reads.
  *
  * <p>A snapshot contains the whole state. So the state machine decides who may get it, see {@link AdministratorCheck}.
  *

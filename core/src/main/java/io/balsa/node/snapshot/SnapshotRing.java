@@ -17,7 +17,7 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * Passes messages between the consensus thread and the snapshot thread, in one direction. Each message has a kind, a node id and a snapshot
  * id. A message may also contain a part of a file.
  *
- * <p>If the ring is full, it rejects a message. No data is lost, because the receiving node requests missing parts again. A message that
+ * <p>A full ring rejects new messages. No data is lost, because the receiving node requests missing parts again. A message that
  * cannot be handled yet stays in the ring.
  *
  * <p>Most nodes rarely transfer snapshots. So the ring allocates the megabytes for parts only when the first message needs them.
@@ -41,15 +41,16 @@ final class SnapshotRing {
         PULL,
         /** A part of a snapshot file; {@code number} is the number of the part. */
         PART,
-        /** A part from the node is arriving, and is not complete yet. The snapshot field is not used. */
+        /** A part from the given node is arriving, and is not complete yet. The snapshot field is not used. */
         ARRIVING,
         /**
-         * The node does not have the requested snapshot. The message contains the id of that node's newest snapshot, with index 0 for none.
+         * The given node does not have the requested snapshot. The message contains the id of that node's newest snapshot, with index 0 for
+         * none.
          */
         GONE,
         /** The node that should send parts is not connected, so there will be no answer. The snapshot field is not used. */
         AWAY,
-        /** The node has disconnected and gets no more parts. The snapshot field is not used. */
+        /** The given node has disconnected and gets no more parts. The snapshot field is not used. */
         LEFT,
         /** The newest snapshot of this node is damaged. */
         DAMAGED,
@@ -110,7 +111,7 @@ final class SnapshotRing {
      * ring.
      */
     private volatile Ring offered = Ring.of(FIRST_LENGTH);
-    /** The ring that the other thread reads. That thread changes to the next ring after it has read all messages. */
+    /** The ring that the other thread reads. That thread switches to the next ring after it has read all messages in this one. */
     private Ring polled = offered;
 
     private final ControlledMessageHandler decode = this::decode;

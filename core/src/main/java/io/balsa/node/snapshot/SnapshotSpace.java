@@ -12,7 +12,8 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves space on the disk for the next snapshot. Otherwise, the log would use that space, and could never become shorter again.
+ * Leaves space on the disk for the next snapshot. Otherwise, the log would use that space. Without a new snapshot, the log could then never
+ * be compacted.
  *
  * <ul>
  *   <li>The next snapshot is due before the log has used the space. The node assumes that the state grows by at most as many bytes as the
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotSpace implements Agent {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     /**
-     * The minimum length of the log between two snapshots is the length of the last snapshot divided by this number. Without this minimum,
+     * Between two snapshots, the log must grow by at least the length of the last snapshot divided by this number. Without this minimum,
      * a node with a nearly full disk would write snapshots all the time.
      */
     private static final int LEAST_PART = 4;
@@ -51,7 +52,7 @@ final class SnapshotSpace implements Agent {
     private long lookedNs;
     /**
      * The newest snapshot at the last check of the free space. {@code isPossible} tells whether the disk has had room for a second snapshot
-     * at any time since this one was taken.
+     * at any time since this newest snapshot was taken.
      */
     private volatile @Nullable SnapshotFile last;
 

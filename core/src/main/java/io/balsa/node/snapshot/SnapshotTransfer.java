@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  * member may have the file. The timeout is {@value #ANSWER_TICKS} ticks of 5 ms, or an election timeout if that is longer. Until it has
  * tried each member once, the node skips disconnected members without waiting.
  *
- * <p>After too many unanswered requests, the node changes to another snapshot, if a member has one that is new enough. "Too many" means
+ * <p>After too many unanswered requests, the node switches to another snapshot, if a member has one that is new enough. "Too many" means
  * {@value #PATIENCE} requests, or the number of members if that is more. If no member has such a snapshot, the node gives up, and the
- * leader makes a new offer. The incomplete snapshot with the most received bytes stays on disk. A later transfer continues with it, if the
- * leader's log still has all entries after that snapshot.
+ * leader makes a new offer. The incomplete snapshot with the most received bytes stays on disk. A later transfer resumes that snapshot, if
+ * the leader's log still has all entries after that snapshot.
  *
  * <p>After a disk error, such as a full disk, the node waits {@value #REST_TICKS} ticks before it informs the leader. The leader then
  * offers a snapshot again. The node also waits like this if it has the snapshot but could not install it.
@@ -170,7 +170,7 @@ final class SnapshotTransfer implements Agent {
         return wanted != null || owedEnd != null || !sender.isIdle();
     }
 
-    /** Returns whether a received snapshot did not fit on the disk since the last call of this method. Any thread may call this. */
+    /** Returns whether, since the last call of this method, the disk was too full to receive a snapshot. Any thread may call this. */
     boolean takeLackOfRoom() {
         return lacksRoom.get() && lacksRoom.getAndSet(false);
     }
@@ -237,8 +237,8 @@ final class SnapshotTransfer implements Agent {
     }
 
     /**
-     * Handles a snapshot that was found to be damaged while it was being sent. The receiver gets the file from another member, or a newer
-     * snapshot later.
+     * Handles a snapshot that was found to be damaged while it was being sent. The receiver gets the file from another member, or it gets a
+     * newer snapshot later.
      */
     private void onDamaged(final StorageException damage) {
         SnapshotEvents.damaged(nodeId, damage);
@@ -310,7 +310,7 @@ final class SnapshotTransfer implements Agent {
     }
 
     /**
-     * Handles a member without the requested file. That member's newest snapshot can be used instead, if its index is at least
+     * Handles a member that does not have the requested file. That member's newest snapshot can be used instead, if its index is at least
      * {@code leastIndex}.
      */
     private void onGone(final int from, final SnapshotId other) {
@@ -345,8 +345,8 @@ final class SnapshotTransfer implements Agent {
     }
 
     /**
-     * Keeps waiting while any member is sending, even one that was asked earlier. Another request would not help, because its parts would
-     * wait behind the parts that are already arriving.
+     * Keeps waiting while any member is sending, even one that was asked earlier. Another request would not help, because the requested
+     * parts would wait behind the parts that are already arriving.
      */
     private void onArriving(final boolean isIncomplete) {
         if (wanted != null) {

@@ -21,7 +21,8 @@ import org.agrona.concurrent.NanoClock;
  * Connects all parts of a node that handle snapshots. One half runs in the consensus duty cycle. The other half does blocking disk I/O, and
  * runs on a separate thread.
  *
- * <p>Threading: the package page shows both halves. The consensus duty cycle calls all methods, and the snapshot thread runs the {@link #agent}.
+ * <p>Threading: the documentation of this package shows both halves. The consensus duty cycle calls all methods, and the snapshot thread
+ * runs the {@link #agent}.
  */
 public final class SnapshotWork {
     private final SnapshotAgent writer;
@@ -74,7 +75,7 @@ public final class SnapshotWork {
         agent = new CompositeAgent(transfer, loader, older, space, paced, reads);
     }
 
-    /** Returns the handler for messages of other nodes. */
+    /** Returns the handler for messages from other nodes. */
     public SnapshotMessageHandler messages() {
         return exchange;
     }

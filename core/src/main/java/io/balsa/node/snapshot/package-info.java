@@ -16,11 +16,11 @@
  *                     <---- parts ----------
  * </pre>
  *
- * <p><b>Taking.</b> Each member takes its snapshots at different indexes than the others. The consensus thread only creates a view of the
+ * <p><b>Taking.</b> The members take their snapshots at different indexes. The consensus thread only creates a view of the
  * state, which is cheap. The node keeps all log entries after its oldest snapshot.
  *
- * <p><b>Receiving.</b> The leader offers a snapshot to a follower that needs entries which the leader has deleted. The follower requests
- * the file in parts, from any member that has it. While the follower loads the snapshot, it applies no entries.
+ * <p><b>Receiving.</b> The leader offers a snapshot to a follower that needs entries which the leader has already deleted. The follower
+ * requests the file in parts, from any member that has it. While the follower loads the snapshot, it applies no entries.
  *
  * <p><b>Sending.</b> A client can request a snapshot, too. That snapshot includes all earlier acknowledged commands
  * ({@link io.balsa.node.snapshot.SnapshotRequests}). Backups are made in this way.
