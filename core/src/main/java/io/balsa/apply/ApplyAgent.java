@@ -135,8 +135,8 @@ public final class ApplyAgent implements Agent {
     }
 
     /**
-     * Enables or disables replies to commands and to session requests. The caller enables them if the node is the leader or has clients
-     * that wait for replies.
+     * Enables or disables replies to commands and to session requests. The caller enables the replies if the node is
+     * the leader or has clients that wait for replies.
      */
     public void respond(final boolean on) {
         reply.respond(on);
@@ -159,7 +159,7 @@ public final class ApplyAgent implements Agent {
     }
 
     /**
-     * Answers a query from the current state, ahead of all waiting queries.
+     * Answers a query from the current state, even if other queries are waiting.
      *
      * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}, and not while {@link #isAwaitingRestore}.
      *
@@ -190,7 +190,7 @@ public final class ApplyAgent implements Agent {
         return hashes;
     }
 
-    /** Returns the users of sessions and connections. */
+    /** Returns the object that knows the user of each session and connection. */
     public SessionUsers users() {
         return users;
     }
@@ -228,8 +228,9 @@ public final class ApplyAgent implements Agent {
     }
 
     /**
-     * Loads the sessions, the state and the applied index from a snapshot. The next applied entry is the one after its index. If this fails
-     * half-way, the agent stops permanently. A restart loads the snapshot again.
+     * Loads the sessions, the state and the applied index from a snapshot. The agent then continues with the entry
+     * after the snapshot's index. If loading fails half-way, the agent stops permanently. A restart loads the snapshot
+     * again.
      *
      * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}. After {@link #awaitRestore}, any other thread may
      * call this.
@@ -276,8 +277,8 @@ public final class ApplyAgent implements Agent {
     }
 
     /**
-     * Pauses the agent until another thread has called {@link #restore}, which may take long. Until then, {@link #doWork} does nothing, and
-     * queries and replies wait.
+     * Pauses the agent until another thread has called {@link #restore}, which may take a long time. Until then,
+     * {@link #doWork} does nothing, and queries and replies wait.
      *
      * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}.
      */
@@ -285,7 +286,7 @@ public final class ApplyAgent implements Agent {
         awaitingRestore = true;
     }
 
-    /** Returns whether the agent waits for {@link #restore}. Any thread may call this. */
+    /** Returns whether the agent is waiting for {@link #restore}. Any thread may call this. */
     public boolean isAwaitingRestore() {
         return awaitingRestore;
     }
@@ -300,7 +301,10 @@ public final class ApplyAgent implements Agent {
         return clock.timeMs();
     }
 
-    /** Returns a lower bound for the next expiry of a timer, or {@link Timers#NOT_SCHEDULED} if there is no timer. */
+    /**
+     * Returns a lower bound for the time at which the next timer expires, or {@link Timers#NOT_SCHEDULED} if there is
+     * no timer.
+     */
     public long nextTimerMs() {
         return clock.nextExpiryMs();
     }

@@ -21,8 +21,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +----------------+----------------+
  * </pre>
  *
- * <p>All fields are little endian. This part starts with a negative number, where older releases expect the number of sessions. So older
- * releases reject a snapshot with a clock.
+ * <p>All fields are little endian. This part starts with a negative number. Older releases expect the number of
+ * sessions at that position. So older releases reject a snapshot with a clock.
  *
  * <p>Threading: created by the apply thread, then used by one other thread.
  */

@@ -50,8 +50,8 @@ final class CommandEntries {
     }
 
     /**
-     * Applies the command at the cursor, unless the session table finds that it is a duplicate or rejects it. Returns whether the state
-     * machine was called.
+     * Applies the command at the cursor, unless the session table rejects the command or finds that it is a duplicate.
+     * Returns whether the state machine was called.
      */
     boolean apply(final LogCursor cursor) {
         final DirectBuffer buffer = cursor.buffer();

@@ -23,7 +23,7 @@ final class DueTimers {
     private int count;
     private int taken;
 
-    /** @param batch number of ids whose index entries are prefetched together */
+    /** @param batch number of ids whose slots in the timer index are prefetched together */
     DueTimers(final TimerIndex index, final int batch) {
         this.index = index;
         this.batch = batch;

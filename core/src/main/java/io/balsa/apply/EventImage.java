@@ -24,8 +24,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *     +----------------+-----------+
  * </pre>
  *
- * <p>All fields are little endian. This part starts with a negative number, where older releases expect the number of sessions. So older
- * releases reject a snapshot with events.
+ * <p>All fields are little endian. This part starts with a negative number. Older releases expect the number of
+ * sessions at that position. So older releases reject a snapshot with events.
  *
  * <p>Threading: stateless.
  */

@@ -19,7 +19,7 @@ final class EventQueue {
     private long nextNumber;
     private long usedBytes;
 
-    /** @param firstNumber number of the first event that is added */
+    /** @param firstNumber number that the first added event gets */
     EventQueue(final ReplyStore store, final long firstNumber) {
         this.store = store;
         this.firstNumber = firstNumber;

@@ -8,8 +8,9 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Sends events to the clients of this node. A client asks for the events after the last one that it has. It gets one answer as soon as
- * there are new events, and then asks again. So a slow client needs no additional memory, and no other client waits for it.
+ * Sends events to the clients of this node. A client asks for the events that follow the last event it has received. It
+ * gets one answer as soon as there are new events, and then asks again. So a slow client needs no additional memory,
+ * and no other client waits for it.
  *
  * <p>Only the newest request of each session is kept. Requests are not part of the replicated state.
  *

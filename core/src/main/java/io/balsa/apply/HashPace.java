@@ -6,15 +6,16 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Decides at which log indexes a node calls {@link StateMachine#stateHash}. That call may take long and blocks all other work.
+ * Decides at which log indexes a node calls {@link StateMachine#stateHash}. That call may take a long time, and it
+ * blocks all other work.
  *
  * <p>The log indexes at which a hash may be taken are evenly spaced. They are called checkpoints here, and are numbered from 1. A node uses
  * all of them, or every second one, or every fourth one, and so on. So nodes with different speeds still have checkpoints in common. A node
  * chooses the smallest step for which the time between two hashes is at least {@link #REST_FACTOR} times the duration of one hash.
  *
- * <p>A node also takes a hash when a checkpoint number is divisible by a higher power of two than all earlier ones, such as 1, 2, 4 and 8.
- * So it notices a growing state long before one hash takes as long as an election timeout. If two hashes in a row take longer than a limit,
- * the node takes no more hashes.
+ * <p>A node also takes a hash at each checkpoint whose number is divisible by a higher power of two than any earlier
+ * number. Examples are the checkpoints 1, 2, 4 and 8. So the node notices a growing state long before one hash takes as
+ * long as an election timeout. If two hashes in a row take longer than a limit, the node takes no more hashes.
  *
  * <p>Threading: the apply thread.
  */
@@ -43,14 +44,15 @@ final class HashPace {
     private long startNs;
     private long lastNs;
     /**
-     * Expected duration of the next hash: the shorter of the last two. This ignores a single call that was slow because of class loading or
-     * a garbage collection. But a call that takes more than {@code FAR_FACTOR} times the limit is not ignored.
+     * Expected duration of the next hash: the shorter of the last two durations. This ignores a single call that was
+     * slow because of class loading or a garbage collection. But a call that takes more than {@code FAR_FACTOR} times
+     * the limit is not ignored.
      */
     private long expectedNs;
 
     private boolean isReported;
 
-    /** Sets the longest time for a hash. With 0, which is the default, there are no hashes. */
+    /** Sets how long one hash may take. With 0, which is the default, the node takes no hashes. */
     void limitTime(final NanoClock newClock, final long newLimitNs) {
         clock = newClock;
         limitNs = newLimitNs;
@@ -63,7 +65,10 @@ final class HashPace {
         passedCount = 0;
     }
 
-    /** Returns whether to take the hash at the checkpoint with this number. If so, the caller calls {@link #end} afterwards. */
+    /**
+     * Returns whether to take the hash at the checkpoint with this number. If so, the caller takes the hash and then
+     * calls {@link #end}.
+     */
     boolean tryBegin(final long number) {
         if (limitNs == 0) {
             return false;

@@ -16,12 +16,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the state machine and handles its exceptions. Also decides when the state machine may change timers and send events. It may do so
- * only in calls that all nodes make at the same position of the log.
+ * Calls the state machine and handles its exceptions. Also decides when the state machine may change timers and send
+ * events. The state machine may do so only in calls that all nodes make at the same position of the log.
  *
  * <ul>
- *   <li>If a command throws an exception, only that command fails. State machines are deterministic, so it fails on all nodes. If the
- *       exception stopped the node, it would stop all nodes, and again after each restart.
+ *   <li>If a command throws an exception, only that command fails. State machines are deterministic, so the command
+ *       fails on all nodes. If the exception stopped the node, it would stop all nodes, and again after each restart.
  *   <li>If a query throws, the client gets the reason. If {@link #canTake} throws, the result is false. If the exception stopped the node,
  *       the client would repeat the request on the next node, until all nodes had stopped.
  *   <li>If {@link #beginSnapshot} throws, there is no snapshot. If the exception stopped the node, it would stop every node at its next
@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class MachineCalls {
     private static final System.Logger LOG = System.getLogger("io.balsa.statemachine");
-    /** Maximum number of causes to check. A limit is needed, because the chain of causes can contain a cycle. */
+    /**
+     * Maximum number of nested causes to check in an exception. A limit is needed, because the chain of causes can
+     * contain a cycle.
+     */
     private static final int MOST_CAUSES = 100;
 
     private final StateMachine stateMachine;
@@ -99,7 +102,8 @@ final class MachineCalls {
     }
 
     /**
-     * Tells the state machine that a session was opened or has ended. If the state machine throws, the session is still opened or ended.
+     * Tells the state machine that a session was opened or has ended. The session opens or ends even if the state
+     * machine throws an exception.
      *
      * @param end why the session has ended; null if the session is open
      */
@@ -184,7 +188,10 @@ final class MachineCalls {
         }
     }
 
-    /** Returns the text of a throwable. User code creates this text, so this method handles a further exception from that code. */
+    /**
+     * Returns the text of a throwable. User code creates this text and may itself throw an exception. This method
+     * catches that exception.
+     */
     static String textOf(final Throwable thrown) {
         try {
             return thrown.toString();
@@ -194,9 +201,10 @@ final class MachineCalls {
     }
 
     /**
-     * Returns whether an exception is caused by a problem of this node alone. In that case, other nodes may have applied the command
-     * successfully. Also checks the causes, because code often wraps exceptions. An {@link java.io.IOException} does not count, because
-     * parsers throw it for invalid input, which all nodes receive.
+     * Returns whether an exception is caused by a problem of this node alone. In that case, other nodes may have
+     * applied the command successfully. Also checks the causes, because code often wraps exceptions. An
+     * {@link java.io.IOException} does not count as such a problem, because parsers throw it for invalid input, which
+     * all nodes receive.
      */
     private static boolean isFaultOfThisNode(final Exception thrown) {
         Throwable cause = thrown;

@@ -14,7 +14,8 @@ public interface MembershipHandler {
      *
      * @param index index of the entry
      * @param offset offset of the payload, which {@link io.balsa.codec.MembershipCodec} decodes
-     * @param length length of the payload in bytes; an empty payload ends a joint membership, and has no effect outside of one
+     * @param length length of the payload in bytes; an empty payload ends a joint membership, and has no effect if the
+     *     membership is not joint
      * @throws WrongRoleException if the entry gives this node a role that it cannot have
      */
     void onMembershipEntry(long index, DirectBuffer buffer, int offset, int length);

@@ -7,8 +7,9 @@ import org.agrona.DirectBuffer;
 /**
  * Holds a reply that waits for space in the egress ring. At most one reply waits.
  *
- * <p>An entry is applied once, but its reply may need several attempts. So the reply is stored here, independent of the position in the
- * log. Until it is sent, no other entry is applied and no query is executed. The bytes of the reply stay in the response buffer.
+ * <p>An entry is applied once, but sending its reply may take several attempts. So the reply is stored here,
+ * independent of the position in the log. Until the reply is sent, no other entry is applied and no query is executed.
+ * The bytes of the reply stay in the response buffer.
  *
  * <p>Threading: the apply thread. Ownership: {@code bytes} must not change until the reply is sent.
  */

@@ -97,7 +97,8 @@ final class QueryRunner {
      * Answers a query that does not wait in the queue.
      *
      * @param limit limits the count and the time of the work; the first call of this method after each {@link #run} resets it
-     * @return false if the query must wait for the next duty cycle, because there is other work or a reply must wait
+     * @return false if the query must wait for the next duty cycle, because there is other work, or because a reply is
+     *     waiting for space in the ring
      */
     boolean answer(
             final long appliedIndex,

@@ -7,12 +7,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Holds linearizable queries until they may be executed. Each query waits until the leader has confirmed that it is still the leader. It
- * then waits until the state machine has applied all entries that were committed when the query arrived (dissertation, section 6.4).
+ * Holds linearizable queries until they may be executed. Each query waits until a majority has confirmed that the
+ * leader is still the leader. The query then waits until the state machine has applied all entries that were committed
+ * when the query arrived (dissertation, section 6.4).
  *
- * <p>The queue is an off-heap ring of {@link ReadRecord}s, in the order of arrival. Queries of the same duty cycle may have the same read
- * id, and read ids never decrease. The outcome of a query (the index to wait for, or a rejection) is written into its record, so it needs
- * no further space. Each query leaves the queue exactly once: it is executed or rejected.
+ * <p>The queue is an off-heap ring of {@link ReadRecord}s, in the order of arrival. Queries of the same duty cycle may
+ * have the same read id, and read ids never decrease. The outcome of a query (the index to wait for, or a rejection) is
+ * written into the query's record, so outcomes need no further space. Each query leaves the queue exactly once: it is
+ * executed or rejected.
  *
  * <p>Threading: one producer thread ({@link #offer}, {@link #onReady}, {@link #onRefused}, {@link #refuseBeyond}, {@link #refuseOverdue})
  * and one consumer thread ({@link #next}, the accessors, {@link #remove}), which may be the same. The producer owns {@code tail}. It
@@ -169,7 +171,7 @@ public final class ReadQueue {
         settle(readId, index);
     }
 
-    /** Rejects all pending queries up to a read id. */
+    /** Rejects all pending queries whose read id is at most {@code readId}. */
     public void onRefused(final long readId) {
         settle(readId, ReadRecord.REFUSED);
     }
@@ -188,8 +190,9 @@ public final class ReadQueue {
     }
 
     /**
-     * Rejects all queries that wait for entries after {@code index}. This is necessary if the leader that confirmed them is lost. A node
-     * without a new leader, for example after its removal, may never get these entries.
+     * Rejects all queries that wait for entries after {@code index}. This is necessary if this node has lost the leader
+     * that confirmed these queries. The node may never find a new leader and get these entries, for example if it was
+     * removed from the cluster.
      *
      * @param index must not be lower than any index that the state machine may already have applied
      */
@@ -275,8 +278,8 @@ public final class ReadQueue {
     /**
      * Removes the current query, which {@link #next} has selected.
      *
-     * <p>This also releases the padding before the query. The padding cannot be released earlier. The producer may still read the padding
-     * mark to find the query and write its outcome.
+     * <p>This also releases the padding before the query. The padding cannot be released earlier, because the producer
+     * may still read the padding mark to find the query and write its outcome.
      */
     public void remove() {
         head.setRelease(currentPosition + ReadRecord.alignedLength(length()));

@@ -62,7 +62,7 @@ final class ReplicatedClock implements Timers {
     }
 
     /**
-     * Sets the time and the timers from a snapshot. Without a clock in the snapshot, the time is 0.
+     * Sets the time and the timers from a snapshot. If the snapshot contains no clock, the time is 0.
      *
      * @param newTimers the id and the expiry of each timer
      */
@@ -74,7 +74,7 @@ final class ReplicatedClock implements Timers {
         timers.load(newTimeMs, newTimers);
     }
 
-    /** Returns a lower bound for the next expiry of a timer, see {@link TimerQueue#nextExpiry}. */
+    /** Returns a lower bound for the time at which the next timer expires, see {@link TimerQueue#nextExpiry}. */
     long nextExpiryMs() {
         return timers.nextExpiry();
     }

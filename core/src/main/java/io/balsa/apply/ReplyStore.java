@@ -19,8 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *            +---------+-------------------------------------------------+
  * </pre>
  *
- * <p>The id of a reply is the number of its first block. Block 0 is never used, so the id 0 means "no reply". Free blocks are also
- * connected through {@code next}.
+ * <p>The id of a reply is the index of its first block. Block 0 is never used, so the id 0 means "no reply". Free
+ * blocks are also connected through {@code next}.
  *
  * <p>If there are no free blocks, the store allocates a chunk of memory and keeps it for reuse. So the store never becomes smaller. Chunks
  * are small, because the caller waits until a new chunk is filled with zeroes.
@@ -119,7 +119,7 @@ final class ReplyStore {
         return chunkOf(reply).getInt(positionOf(reply) + LENGTH_OFFSET);
     }
 
-    /** Returns the length of the blocks of a reply in bytes. */
+    /** Returns the total length of a reply's blocks in bytes. */
     long usedBytes(final int reply) {
         final int further = Math.max(0, length(reply) - FIRST_DATA_LENGTH);
         return (long) BLOCK_LENGTH * (1 + (further + FURTHER_DATA_LENGTH - 1) / FURTHER_DATA_LENGTH);

@@ -30,7 +30,7 @@ final class ResponseBuffer implements ResponseWriter {
         memory = new UnsafeBuffer(StateMemory.collected(maxResponseLength, BitUtil.CACHE_LINE_LENGTH));
     }
 
-    /** Starts an empty response with a maximum length. */
+    /** Starts an empty response that may grow to the given length. */
     void open(final int maxResponseLength) {
         capacity = maxResponseLength;
         view.wrap(room(maxResponseLength), 0, maxResponseLength);

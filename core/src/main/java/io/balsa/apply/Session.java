@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the apply thread.
  */
 final class Session {
-    /** Links of the session table's list of sessions, which is ordered by last use. {@link SessionTable} maintains them. */
+    /**
+     * Neighbours of this session in the session table's list, which is ordered by last use. {@link SessionTable}
+     * maintains them.
+     */
     Session older = this;
 
     Session newer = this;
@@ -32,8 +35,8 @@ final class Session {
     /** Highest applied sequence number. No reply is stored for a higher sequence number. */
     private long newestSequence;
     /**
-     * Ids of the replies. The index is the low bits of the sequence number. The array has at least {@code window} elements, so each
-     * sequence number of a window has its own element.
+     * Ids of the replies. The array index is the low bits of the sequence number. The array has at least {@code window}
+     * elements, so each sequence number of a window has its own element.
      */
     private int[] replies = new int[0];
 
@@ -103,7 +106,10 @@ final class Session {
         newestSequence = Math.max(newestSequence, sequence);
     }
 
-    /** Deletes the replies up to {@code sequence}, which the client has received, and moves the window. Ignores an old acknowledgement. */
+    /**
+     * Deletes the replies up to {@code sequence}, which the client has received, and moves the window. Does nothing if
+     * this sequence number was already acknowledged.
+     */
     void acknowledge(final long sequence, final ReplyStore store) {
         if (sequence > ackedSequence) {
             freeUntil(Math.min(sequence, newestSequence), store);
@@ -116,7 +122,10 @@ final class Session {
         freeUntil(newestSequence, store);
     }
 
-    /** Restores the acknowledged sequence number of a new session from a snapshot. The caller adds the replies next. */
+    /**
+     * Sets the acknowledged sequence number while this session is loaded from a snapshot. The caller adds the replies
+     * next.
+     */
     void restore(final long lastAckedSequence) {
         ackedSequence = lastAckedSequence;
     }

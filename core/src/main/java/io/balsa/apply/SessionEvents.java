@@ -58,7 +58,7 @@ final class SessionEvents implements Events {
         return number;
     }
 
-    /** Deletes the events of a session that has ended. */
+    /** Called when a session has ended. Deletes its events. */
     void end(final long sessionId) {
         final EventQueue queue = queueBySession.remove(sessionId);
         if (queue != null) {

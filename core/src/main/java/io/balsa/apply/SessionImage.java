@@ -30,8 +30,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *     +----------------+---------+----------+-----------+
  * </pre>
  *
- * <p>All fields are little endian. Sessions are in the order of eviction, so a loaded table evicts the same sessions as the original one.
- * The size of the copy has the same limits as the table: {@code max reply bytes} and the windows of the sessions.
+ * <p>All fields are little endian. Sessions are in the order of eviction, so a loaded table evicts the same sessions as
+ * the original table would. The size of the copy has the same limits as the table: {@code max reply bytes} and the
+ * windows of the sessions.
  *
  * <p>Threading: created by the apply thread, then used by one other thread. Ownership: this object owns its memory.
  */
@@ -113,7 +114,10 @@ final class SessionImage implements AutoCloseable {
         return !last;
     }
 
-    /** Releases the memory. If the process allocates nothing else, the garbage collector would release it only much later. */
+    /**
+     * Releases the memory. Without this call, the garbage collector would release the memory, but only much later if
+     * the process allocates little.
+     */
     @Override
     public void close() {
         blocks.forEach(StateMemory::close);

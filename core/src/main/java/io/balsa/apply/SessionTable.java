@@ -25,22 +25,25 @@ import org.jspecify.annotations.Nullable;
  * <p>The state is hashed and written in a fixed order: from the least to the most recently used session, and in each session by sequence
  * number.
  *
- * <p>Memory: each open session needs about 150 bytes, plus 4 bytes for each command of its window. In this calculation, the window is
- * rounded up to a power of two. Replies are in off-heap blocks of {@value ReplyStore#BLOCK_LENGTH} bytes. All replies together use at most
- * {@code maxReplyBytes}. The only exception is a single session whose replies alone need more. Memory is reused but never released, so a
- * table that has reached its full size allocates nothing.
+ * <p>Memory: each open session needs about 150 bytes, plus 4 bytes for each command of its window. In this calculation,
+ * the window is rounded up to a power of two. Replies are in off-heap blocks of {@value ReplyStore#BLOCK_LENGTH} bytes.
+ * All replies together use at most {@code maxReplyBytes}. This limit is exceeded only if the replies of a single
+ * session need more. Memory is reused but never released, so a table that has reached its full size allocates nothing.
  *
  * <p>Threading: the apply thread. Ownership: buffers are borrowed for the call.
  */
 public final class SessionTable {
     /** Maximum window of a session. A larger window in the log is reduced to this one. */
     public static final int MAX_WINDOW = 1 << 16;
-    /** Largest allowed value of the limit for the length of a response, in bytes. A larger limit in the log is reduced to this one. */
+    /**
+     * Highest limit that the log can set for the length of a response, in bytes. A higher limit is reduced to this
+     * value.
+     */
     public static final int MAX_RESPONSE_BYTES = 8 << 20;
     /** Number of bytes that the table uses to store a short reply, one of up to a few dozen bytes. */
     public static final int SHORT_REPLY_BYTES = ReplyStore.BLOCK_LENGTH;
 
-    /** Is notified when the log opens or ends a session. Loading a snapshot causes no calls. */
+    /** A listener is notified when a log entry opens or ends a session. Loading a snapshot causes no calls. */
     interface Listener {
         void onOpened(long sessionId);
 
@@ -94,7 +97,8 @@ public final class SessionTable {
      * Opens a session and applies the limits in its entry. Evicts the least recently used sessions that exceed these limits.
      *
      * @param sessionId index of the entry
-     * @param window maximum number of commands without an acknowledged reply; clamped to the range from 1 to {@link #MAX_WINDOW}
+     * @param window maximum number of commands whose replies the client has not acknowledged; clamped to the range from
+     *     1 to {@link #MAX_WINDOW}
      * @param maxSessions maximum number of open sessions from now on, including this one; a value below 1 counts as 1
      * @param maxReplyBytes maximum memory for stored replies from now on; 0 or less: no limit
      * @return the window that is actually used
@@ -109,10 +113,10 @@ public final class SessionTable {
     }
 
     /**
-     * Sets the limit for responses to commands from now on.
+     * Sets the maximum length of responses to later commands.
      *
-     * @param bytes the new limit, which is reduced to at most {@link #MAX_RESPONSE_BYTES}. If it is negative and a limit is already set,
-     *     its absolute value replaces that limit. If it is negative and no limit is set, it is ignored. 0 changes nothing
+     * @param bytes the new limit, which is reduced to at most {@link #MAX_RESPONSE_BYTES}. A negative value takes
+     *     effect only if a limit is already set: its absolute value then replaces that limit. 0 changes nothing
      */
     void limitResponses(final int bytes) {
         if (bytes > 0) {
@@ -122,7 +126,7 @@ public final class SessionTable {
         }
     }
 
-    /** Returns the limit for responses to commands in bytes, or 0 if the log has none yet. */
+    /** Returns the maximum length of a response to a command in bytes, or 0 if the log has not set this limit yet. */
     int maxResponseBytes() {
         return maxResponseBytes;
     }

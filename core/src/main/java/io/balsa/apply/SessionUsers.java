@@ -41,7 +41,10 @@ public final class SessionUsers {
         return version.inForce() >= since;
     }
 
-    /** Returns false if a session is open and belongs to another user. */
+    /**
+     * Returns whether a user may use a session. The result is false only if the session is open and belongs to another
+     * user.
+     */
     public boolean mayUse(final long sessionId, final String user) {
         final String owner = sessions.ownerOf(sessionId);
         return owner == null || owner.equals(user);

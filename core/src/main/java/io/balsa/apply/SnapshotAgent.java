@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes snapshots, one at a time. Each duty cycle writes a limited number of bytes.
  *
- * <p>Threading: the apply thread calls {@link #offer}, {@link #isBusy} and {@link #poll}. All other methods run on the thread of the agent.
- * That must be a separate thread, because it blocks on disk I/O. Snapshots and results are passed with release and acquire.
+ * <p>Threading: the apply thread calls {@link #offer}, {@link #isBusy} and {@link #poll}. All other methods run on the
+ * thread of the agent. That must be a separate thread, because it blocks on disk I/O. Snapshots and results pass
+ * between the threads through release stores and acquire loads.
  *
  * <p>Errors: if the disk or the state view fails, or if memory runs out, only this snapshot fails. {@link #poll} reports the error, the
  * file is deleted, and the previous snapshot stays the newest one.
@@ -77,7 +78,10 @@ public final class SnapshotAgent implements Agent {
         return ended;
     }
 
-    /** Returns the number of bytes written so far for the current snapshot, or 0 if there is none. Only for the thread of the agent. */
+    /**
+     * Returns the number of bytes written so far for the current snapshot, or 0 if there is none. Only the agent's
+     * thread may call this.
+     */
     public long writtenBytes() {
         final SnapshotWriter opened = writer;
         return opened == null ? 0 : opened.contentLength();

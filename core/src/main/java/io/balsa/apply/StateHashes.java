@@ -9,9 +9,10 @@ import org.agrona.concurrent.NanoClock;
  * Takes hashes of the state at regular indexes of the log, and keeps the newest ones. All nodes take them at the same indexes, so they can
  * find replicas that differ.
  *
- * <p>The hash is {@link StateMachine#quickHash}. If the state machine has no quick hash, {@link StateMachine#stateHash} is used, but only
- * at the indexes that {@link HashPace} allows. The highest bits of a hash from {@code stateHash} are set to a fixed value. So it is never
- * compared with a quick hash from a node whose newer build of the state machine has one.
+ * <p>The hash is {@link StateMachine#quickHash}. If the state machine has no quick hash, {@link StateMachine#stateHash}
+ * is used, but only at the indexes that {@link HashPace} allows. The highest bits of a hash from {@code stateHash} are
+ * set to a fixed value. So such a hash is never compared with a quick hash. Another node may report quick hashes if it
+ * runs a newer build of the state machine.
  *
  * <p>The agent ends a batch of entries at {@link #nextIndex}, and takes the hash between batches. So the loop over the entries needs no
  * check for hashes.
@@ -47,7 +48,7 @@ public final class StateHashes {
      * Sets the interval. Called before the agent applies its first entry; without this call, no hashes are taken.
      *
      * @param entries number of entries between two hashes, 0 for none
-     * @param maxNs longest time for {@link StateMachine#stateHash}, 0 to never call it
+     * @param maxNs how long one call of {@link StateMachine#stateHash} may take; with 0, that method is never called
      */
     public void takeEvery(final long entries, final NanoClock clock, final long maxNs) {
         interval = entries;
@@ -67,7 +68,10 @@ public final class StateHashes {
         return indexes[newestSlot];
     }
 
-    /** Returns the hash at an index above 0, or {@link #NONE} if none was taken there or if it is no longer kept. */
+    /**
+     * Returns the hash at a log index, which must be above 0. Returns {@link #NONE} if no hash was taken there, or if
+     * the hash is no longer kept.
+     */
     public long at(final long index) {
         for (int slot = 0; slot < KEPT; slot++) {
             if (indexes[slot] == index) {

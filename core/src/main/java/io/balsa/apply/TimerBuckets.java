@@ -32,7 +32,7 @@ final class TimerBuckets {
     private long[] timers = new long[2 * PLACES_PER_CHUNK * INITIAL_CHUNKS];
     /** For each chunk, one bit for each place that has a timer. */
     private int[] used = new int[INITIAL_CHUNKS];
-    /** For each chunk, the next one of its bucket, or the next free one. */
+    /** For each chunk, the next chunk of its bucket. For a free chunk, the next free chunk. */
     private int[] next = new int[INITIAL_CHUNKS];
 
     private int[] previous = new int[INITIAL_CHUNKS];
@@ -95,7 +95,8 @@ final class TimerBuckets {
     }
 
     /**
-     * Returns the earliest expiry of all timers that were added since the bucket was last empty, including timers that were removed again.
+     * Returns the earliest expiry of all timers that were added since the bucket was last empty, including timers that
+     * have been removed since then.
      */
     long earliest(final int bucket) {
         return earliest[bucket];

@@ -5,9 +5,10 @@ import java.util.Arrays;
 /**
  * A hash table that maps the id of a timer to its place in {@link TimerBuckets}. Places whose ids have the same hash are linked in a chain.
  *
- * <p>With a million timers, waiting for memory is the main cost of a timer. So this table differs from Agrona's maps in three ways. It is
- * small, because it stores no ids. It keeps consecutive ids side by side, because ids often come from a counter. And it can
- * {@link #prefetch} many ids, so that the processor waits for several cache misses at the same time.
+ * <p>With a million timers, cache misses are the main cost of a timer. So this table differs from Agrona's maps in
+ * three ways. It is small, because it stores no ids. It keeps consecutive ids next to each other in memory, because ids
+ * often come from a counter. And it can {@link #prefetch} many ids, so that the processor waits for several cache
+ * misses at the same time.
  *
  * <p>Threading: one owner.
  */
@@ -99,9 +100,9 @@ final class TimerIndex {
     }
 
     /**
-     * Returns the chain of an id. Fibonacci hashing of the high bits gives an offset, and the low bits are added to it. When the high bits
-     * of a counter increase by one, the offset moves by 0.38 of the table. At most half of the table is used, so consecutive ids never
-     * share a chain.
+     * Returns the chain of an id. Fibonacci hashing of the high bits gives an offset, and the low bits are added to it.
+     * When the high bits of a counter increase by one, the offset moves by 38% of the table's length. At most half of
+     * the table is used, so consecutive ids never share a chain.
      */
     private int chainOf(final long id) {
         final long offset = ((id >>> bits) * GOLDEN_SECTION) >>> (Long.SIZE - bits);

@@ -54,8 +54,9 @@ final class TimerQueue {
     }
 
     /**
-     * Returns a lower bound for the next expiry of a timer, or {@link Timers#NOT_SCHEDULED} if there is no timer. It is the earliest
-     * expiry, unless a timer was moved or removed. After {@link #tryExpire} has returned false, it is later than the time of that call.
+     * Returns a lower bound for the time at which the next timer expires, or {@link Timers#NOT_SCHEDULED} if there is
+     * no timer. The result is exactly the earliest expiry, unless a timer was moved or removed. After
+     * {@link #tryExpire} has returned false, the result is later than the time that was passed to that call.
      */
     long nextExpiry() {
         return nextExpiry;
@@ -96,7 +97,7 @@ final class TimerQueue {
     }
 
     /**
-     * Removes the first timer if it has expired. {@link #expiredId} and {@link #expiredAt} then describe it.
+     * Removes the earliest timer if it has expired. {@link #expiredId} and {@link #expiredAt} then describe it.
      *
      * @param time the current time; not earlier than in the previous call
      * @return false if no timer has expired at this time
@@ -130,7 +131,8 @@ final class TimerQueue {
     }
 
     /**
-     * Replaces all timers. Some may have expired already, because a snapshot can be taken between two timers of the same time entry.
+     * Replaces all timers. Some may have expired already, because a snapshot can be taken between two timers that
+     * expire at the same time entry of the log.
      *
      * @param timers as {@link #toArray} returns them
      */

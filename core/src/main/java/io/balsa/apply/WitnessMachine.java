@@ -26,8 +26,8 @@ public final class WitnessMachine implements StateMachine {
     }
 
     /**
-     * Skips an entry whose payload was removed for a witness. Throws an exception if the state machine is not that of a witness, because a
-     * real state machine would miss the command in that entry.
+     * Skips an entry whose payload was removed because the entry was meant for a witness. Throws an exception if the
+     * state machine is not that of a witness, because a real state machine needs the command in that entry.
      */
     static void skipEntry(final StateMachine machine) {
         if (!(machine instanceof WitnessMachine)) {

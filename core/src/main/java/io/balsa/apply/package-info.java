@@ -18,22 +18,25 @@
  *
  * <h2>Exactly once (Raft dissertation, section 6.3)</h2>
  *
- * <p>With Raft alone, a command may be applied more than once. A client without a response does not know whether its command was committed.
- * It sends the command again, perhaps to another leader, so the log may contain it twice.
+ * <p>With Raft alone, a command may be applied more than once. A client that has received no response does not know
+ * whether its command was committed. It sends the command again, perhaps to another leader, so the log may contain it
+ * twice.
  *
- * <p>Therefore a client opens a session and gives each command a sequence number in that session. The id of a session is the index of the
- * entry that opened it. Each replica has a {@code SessionTable}. It applies a command only if the pair of session id and sequence number is
- * new. For a repeated command, the replica returns the stored reply. Three rules limit the memory for stored replies:
+ * <p>Therefore a client opens a session and gives each command a sequence number in that session. The id of a session
+ * is the index of the entry that opened it. Each replica has a {@code SessionTable}. The replica applies a command only
+ * if the pair of session id and sequence number is new. For a repeated command, the replica returns the stored reply.
+ * Three rules limit the memory for stored replies:
  *
  * <ul>
- *   <li>Each command contains the sequence number up to which the client has received all replies. The replicas delete these replies. If
- *       one of these commands arrives again, it is rejected as {@code REPLY_EVICTED} and never applied.
+ *   <li>Each command contains the sequence number up to which the client has received all replies. The replicas delete
+ *       these replies. If a command arrives again after its reply was deleted, it is rejected as {@code REPLY_EVICTED}
+ *       and never applied.
  *   <li>A session has a window: a fixed count of sequence numbers after the last acknowledged one. Commands in the window may be in the log
  *       in any order. Their order can change when a client sends them again. Commands beyond the window are rejected as
  *       {@code WINDOW_EXCEEDED}.
- *   <li>The number of sessions and the bytes of replies are limited. If a limit is exceeded, the least recently used session is evicted.
- *       Its later commands are rejected as {@code SESSION_UNKNOWN}. Its client then cannot know whether the commands without a reply were
- *       applied.
+ *   <li>The number of sessions and the bytes of replies are limited. If a limit is exceeded, the least recently used
+ *       session is evicted. Later commands of that session are rejected as {@code SESSION_UNKNOWN}. The client then
+ *       cannot know whether its unanswered commands were applied.
  * </ul>
  *
  * <p>All replicas must make the same decisions, otherwise some would apply a command that others reject. So each decision depends only on
@@ -43,12 +46,12 @@
  * like the other limits. A response may be too long for the buffers of one node. That node still stores the response, but answers
  * {@code RESPONSE_TOO_LARGE}.
  *
- * <p>Members of the first release ignore the limit in the log and use {@code max.response.bytes}. So the release that created the log
- * decides when the limit in the log takes effect:
+ * <p>Members that run the first release of Balsa ignore the limit in the log and use {@code max.response.bytes}. So the
+ * release that created the log decides when the limit in the log takes effect:
  *
  * <ul>
- *   <li>If the first entry of the log has an {@link io.balsa.log.LogOrigin origin}, a release after the first one has created the log. The
- *       limit is then valid from that entry on.
+ *   <li>If the first entry of the log has an {@link io.balsa.log.LogOrigin origin}, a later release has created the
+ *       log. The limit then applies from that entry on.
  *   <li>In an older log, the leader first waits until all members are connected and support the limit. The limit takes effect with the next
  *       session that is opened. Until then, {@code max.response.bytes} must be the same on all nodes and must not change.
  * </ul>
@@ -80,18 +83,20 @@
  *                                                         timers until .003 expire here, on every node
  * </pre>
  *
- * <p>The leader appends a time entry before commands, but at most once per duty cycle and at most once per millisecond. It also appends a
- * time entry when a timer is due ({@code io.balsa.node.LeaderClock}). An entry with an earlier time than the current one has no effect. The
- * node processes expired timers one by one, like commands. So it still handles messages from other members while many timers expire.
+ * <p>The leader appends a time entry before it appends commands, but at most once per duty cycle and at most once per
+ * millisecond. It also appends a time entry when a timer is due ({@code io.balsa.node.LeaderClock}). An entry with an
+ * earlier time than the current one has no effect. The node processes expired timers one by one, like commands. So it
+ * still handles messages from other members while many timers expire.
  *
- * <p>Clock and timers are in the snapshots, before the sessions. Without a {@code TimedStateMachine}, the log and the snapshots contain no
- * time and no timers.
+ * <p>A snapshot stores the clock and the timers in front of the sessions. Without a {@code TimedStateMachine}, the log
+ * and the snapshots contain no time and no timers.
  *
  * <h2>Sessions</h2>
  *
- * <p>A {@link io.balsa.statemachine.SessionStateMachine} learns which sessions open and end. A session ends because its client closes it,
- * or because it is evicted. Both events depend only on the log, so the state machine may change its state when it is notified. If the state
- * machine is also a {@code TimedStateMachine}, the leader appends a time entry before entries that open or close sessions.
+ * <p>A {@link io.balsa.statemachine.SessionStateMachine} learns which sessions open and end. A session ends because its
+ * client closes it, or because it is evicted. Both causes depend only on the log, so the state machine may change its
+ * state when it is notified. If the state machine is also a {@code TimedStateMachine}, the leader appends a time entry
+ * before entries that open or close sessions.
  *
  * <h2>Events</h2>
  *
@@ -112,16 +117,19 @@
  * the limits in the log. So all replicas delete the same events. A request for events waits like a linearizable query. After this wait,
  * even a new leader knows the session and all events that the client has seen.
  *
- * <p>Snapshots contain the events before the sessions. A snapshot without events has the format of the first release.
+ * <p>A snapshot stores the events in front of the sessions. A snapshot without events has the format of the first
+ * release.
  *
  * <h2>Linearizable reads (section 6.4)</h2>
  *
- * <p>A query is not written to the log. The leader remembers its commit index and asks a majority to confirm that it is still the leader.
- * It then waits until it has applied the log up to this index. So the query sees all commands that were acknowledged before it arrived.
+ * <p>A query is not written to the log. The leader remembers its commit index and asks a majority to confirm that it is
+ * still the leader. It then waits until it has applied the log up to this index. So the query sees all commands that
+ * were acknowledged before the query arrived.
  *
- * <p>A follower gets this confirmed index from its leader. It then waits until it has applied its own log up to this index. For each query,
- * the consensus core either reports the index that must be applied first, or rejects the query. {@code ReadQueue} holds the query until
- * then. Each query gets exactly one response, which may be {@code NOT_LEADER}.
+ * <p>A follower gets this confirmed index from its leader. It then waits until it has applied its own log up to this
+ * index. For each query, the consensus core either reports the index that must be applied first, or rejects the query.
+ * {@code ReadQueue} holds the query until it is rejected or that index is applied. Each query gets exactly one
+ * response, which may be {@code NOT_LEADER}.
  *
  * <p>A query with a {@link io.balsa.client.ReadMode} other than the default does not wait in the queue if the current state is fresh enough
  * for it.

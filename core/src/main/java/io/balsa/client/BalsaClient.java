@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The client for most users. It offers blocking calls from any number of threads, over one session.
  *
- * <p>A separate thread runs a {@link PipelinedClient}. Callers pass their requests to it through a bounded queue. The commands of each
- * caller are applied in the order in which it submitted them.
+ * <p>A separate thread runs a {@link PipelinedClient}. Callers pass their requests to it through a bounded queue. The
+ * commands of each caller are applied in the order in which that caller submitted them.
  *
  * <p>Threading: any thread. Ownership: arrays passed to the client are copied before the call returns; returned arrays belong to the
  * caller.
@@ -45,7 +45,8 @@ public final class BalsaClient implements AutoCloseable {
     /**
      * Creates a client and returns at once, even if there is no leader yet. Requests wait for a leader until their own timeout.
      *
-     * <p>Use this method in a process that also runs a node. The first node of a cluster has no leader until the others start.
+     * <p>Use this method in a process that also runs a node. The node that starts first has no leader until the other
+     * nodes start.
      */
     public static BalsaClient open(final ClientConfig config) {
         return new BalsaClient(config, false);
@@ -140,8 +141,8 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     /**
-     * Like {@link #command}, but does not wait for the answer. The future completes with the response or with an exception that
-     * {@code command} would throw.
+     * Like {@link #command}, but does not wait for the answer. The future completes with the response, or with the
+     * exception that {@code command} would throw.
      *
      * <p>If the queue is full, the call still waits for room. Code chained to the future runs on the client's thread and must not block.
      * That code may send more requests, because this method never waits if it is called on the client's thread. It also never waits if it
@@ -169,9 +170,9 @@ public final class BalsaClient implements AutoCloseable {
      *
      * @param buffer contains the command; borrowed for the call
      * @param id chosen by the caller; the handler receives this id in its {@code sequence} parameter
-     * @param handler receives the result. It is called once, on the client's thread, and must not block. It may offer more requests, which
-     *     are always accepted while the client is open. For any status except {@link ResponseStatus#OK}, the buffer contains the reason as
-     *     UTF-8
+     * @param handler receives the result. It is called once, on the client's thread, and must not block. It may offer
+     *     more requests, which are always accepted while the client is open. For any status except
+     *     {@link ResponseStatus#OK}, the handler's buffer contains the reason as UTF-8
      * @return false if the queue is full or the client is closed; the handler is then not called
      */
     public boolean offerCommand(
@@ -278,8 +279,8 @@ public final class BalsaClient implements AutoCloseable {
     }
 
     /**
-     * Checks that the calling thread may block. This happens before the request is queued, because a call that throws an exception must
-     * have no effect.
+     * Checks that the calling thread may block. The check comes before the request is queued, so that a call that fails
+     * the check has no effect.
      */
     private void checkMayBlock() {
         if (mustNotWait()) {

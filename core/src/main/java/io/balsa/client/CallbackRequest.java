@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Request} that ends with a callback. It is reused afterwards, so a request allocates nothing.
+ * A {@link Request} that ends with a callback. The object is reused afterwards, so a request allocates nothing.
  *
  * <p>Ownership: the request keeps its own copy of the bytes.
  */

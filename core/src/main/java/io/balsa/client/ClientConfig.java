@@ -113,8 +113,8 @@ public final class ClientConfig {
     }
 
     /**
-     * Returns the nodes that get local queries, which need no leader. These are the nodes chosen for queries, if there are any. Otherwise
-     * they are the nodes of this process, or else all members.
+     * Returns the nodes that get local queries, which need no leader. These are the nodes chosen for queries, if there
+     * are any. Otherwise they are the nodes of this process. If there are none either, they are all members.
      */
     List<MemberAddress> nearestNodes() {
         if (readers.isEmpty() && localPorts.length > 0) {
@@ -286,8 +286,8 @@ public final class ClientConfig {
         }
 
         /**
-         * Sets the id of the expected cluster; the client reports an error if a node belongs to another one. The default 0 accepts any
-         * cluster.
+         * Sets the id of the expected cluster; the client reports an error if a node belongs to another cluster. The
+         * default 0 accepts any cluster.
          */
         public Builder clusterId(final long id) {
             clusterId = id;
@@ -341,16 +341,20 @@ public final class ClientConfig {
             return this;
         }
 
-        /** Sets the receiver of the events that the state machine sends to this client. By default, the client does not ask for them. */
+        /**
+         * Sets the receiver of the events that the state machine sends to this client. By default, the client does not
+         * ask for events.
+         */
         public Builder events(final EventHandler handler) {
             eventHandler = handler;
             return this;
         }
 
         /**
-         * Sets the credentials that allow this client to administer the cluster. {@link ClusterChange} and {@link SnapshotRequest} send
-         * them, and the {@linkplain io.balsa.statemachine.StateMachine#checkAdministrator state machine} checks them. The key-value store
-         * expects the token of a user. Default: empty, which is enough for a state machine without users.
+         * Sets the credentials that allow this client to administer the cluster. {@link ClusterChange} and
+         * {@link SnapshotRequest} send them, and the {@linkplain io.balsa.statemachine.StateMachine#checkAdministrator
+         * state machine} checks them. The key-value store expects the token of a user. Default: empty, which is enough
+         * if the state machine has no users.
          *
          * @param bytes the credentials, at most 1024 bytes
          */

@@ -34,7 +34,7 @@ public interface ClientPort extends AutoCloseable {
     }
 
     /**
-     * Sends answers to the clients and does timed work.
+     * Sends answers to the clients, and does periodic work such as checking timeouts.
      *
      * @param nowNs current time of a monotonic clock
      * @return amount of work done
@@ -53,8 +53,8 @@ public interface ClientPort extends AutoCloseable {
     }
 
     /**
-     * Updates the addresses that the port reports to clients, for the leader and the other members. By default, a port keeps the addresses
-     * from its settings.
+     * Updates the addresses of the leader and the other members, which the port reports to clients. By default, a port
+     * keeps the addresses from its settings.
      *
      * @param addresses client addresses as {@code host:port}, by node id; this node is included. The text is empty for a member whose
      *     address is not known

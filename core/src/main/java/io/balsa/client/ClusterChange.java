@@ -9,8 +9,9 @@ import org.agrona.DirectBuffer;
  * Changes the members or the leader of a running cluster. It sends the request to the current leader and waits until the change has taken
  * effect.
  *
- * <p>A new node gets its id and settings from {@link #join}. Start it, and then {@linkplain #send send} {@code ADD_VOTER}, or {@code ADD_WITNESS} for a node with the setting {@code witness}. The leader lets
- * the node vote once it has caught up. If that takes longer than the request timeout, repeat the request later.
+ * <p>A new node gets its id and settings from {@link #join}. Start it, and then {@linkplain #send send}
+ * {@code ADD_VOTER}, or {@code ADD_WITNESS} for a node with the setting {@code witness}. Once the node has caught up,
+ * the leader lets it vote. If that takes longer than the request timeout, repeat the request later.
  *
  * <p>A request describes the desired result, so it is safe to repeat. The client repeats it if the leader changes meanwhile.
  *
@@ -30,8 +31,8 @@ public final class ClusterChange {
      * @throws IndeterminateOutcomeException if the change may or may not take effect, for example if an answer was lost and the retry is
      *     rejected
      * @throws ConnectionRefusedException if a node rejects this client, for example because it belongs to another cluster
-     * @throws ClientException if the leader rejected the change; the message contains the reason. The voters are unchanged, but a rejected
-     *     new voter may stay a learner
+     * @throws ClientException if the leader rejected the change; the message contains the reason. The voters are
+     *     unchanged, but a node that was rejected as a voter may stay a learner
      */
     public static String send(final ClientConfig config, final ClusterOperation operation, final int nodeId) {
         if (nodeId < 1) {
@@ -65,9 +66,10 @@ public final class ClusterChange {
     }
 
     /**
-     * Turns the two-zone rule on or off. With this rule, a commit needs voters in two zones. To turn it on, all members must run and have
-     * the setting {@code zone}. To turn it off, a majority must run; a zone may be unreachable. After a request to turn it off, writes may
-     * be stored in only one zone. This is true even if the request fails.
+     * Turns the two-zone rule on or off. With this rule, a commit needs voters in two zones. To turn it on, all members
+     * must be running and have the setting {@code zone}. To turn it off, a majority must be running; a zone may be
+     * unreachable. After a request to turn it off, writes may be stored in only one zone. This is true even if the
+     * request fails.
      *
      * @return the members after the change, such as {@code voters=(1 2 3) two_zones}
      * @throws ClientException as for {@link #send}

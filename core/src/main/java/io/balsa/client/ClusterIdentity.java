@@ -4,7 +4,8 @@ package io.balsa.client;
  * Remembers which cluster a client belongs to, and checks nodes against it. If no cluster id is configured, the client belongs to the
  * cluster of the first node that served it.
  *
- * <p>Without this check, a client without a cluster id could connect to a different cluster that now uses the same addresses.
+ * <p>Without this check, a client that has no configured cluster id could connect to a different cluster that now uses
+ * the same addresses.
  *
  * <p>Threading: one owner.
  */

@@ -43,8 +43,8 @@ final class CommandRequests {
 
     private int window;
     /**
-     * Sequence of the last command of earlier sessions. The client subtracts it from each sequence that it sends, so every session starts
-     * at 1.
+     * Sequence of the last command before the current session. The client subtracts this value from each sequence that
+     * it sends, so every session starts at 1.
      */
     private long sessionBase;
     /** Sequence of the newest abandoned command. The client no longer sends an abandoned command, but a node may still apply it. */
@@ -148,9 +148,9 @@ final class CommandRequests {
     }
 
     /**
-     * Fails a command if its session is lost, if it is too large for a new leader, or if its deadline has passed. Requests a session if
-     * there is none. Call this after reading the answers of the leader. Otherwise, after a long time without a poll, it could request a
-     * session although an unread answer already opens one.
+     * Fails a command if its session is lost, if it is too large for a new leader, or if its deadline has passed.
+     * Requests a session if there is none. Call this after reading the answers of the leader. Otherwise, after a long
+     * time without a poll, this method could request a session although an unread answer reports that one is open.
      */
     void poll(final long currentNs) {
         nowNs = currentNs;
@@ -200,9 +200,9 @@ final class CommandRequests {
     /**
      * Called when a leader was found. The client then sends all unanswered commands to this leader.
      *
-     * <p>If the leader's log has another origin than before, all nodes have restarted without their data. The client must then drop its
-     * session. A session id is the index of a log entry, so the new cluster may give the same id to another client. If both clients used
-     * the id, answers would go to the wrong client, and commands would be lost.
+     * <p>If the origin of the leader's log has changed, all nodes have restarted without their data. The client must
+     * then drop its session. A session id is the index of a log entry, so the new cluster may give the same id to
+     * another client. If both clients used the id, answers would go to the wrong client, and commands would be lost.
      */
     void onLeaderFound() {
         final long logOrigin = leader.logOrigin();
@@ -295,8 +295,9 @@ final class CommandRequests {
     }
 
     /**
-     * Called when the leader has rejected a command because the session was evicted. Later commands on this connection also had no session,
-     * so they had no effect. Copies sent on earlier connections may have been applied.
+     * Called when the leader has rejected a command because the session was evicted. Later commands on this connection
+     * also had no session, so they had no effect. But if the same commands were sent on an earlier connection, they may
+     * have been applied.
      */
     private void onSessionLost(final long sequence) {
         sessionId = NO_SESSION;
@@ -308,7 +309,10 @@ final class CommandRequests {
         giveUpLostSession();
     }
 
-    /** Reports the result of all commands whose session is lost. Continues in the next poll if the user's handler throws an exception. */
+    /**
+     * Reports the result of all commands whose session is lost. If the user's handler throws an exception, the next
+     * poll reports the rest.
+     */
     private void giveUpLostSession() {
         while (requests.size() > 0 && (sessionId == NO_SESSION || requests.oldest() <= sessionBase)) {
             giveUp(requests.oldest(), ResponseStatus.SESSION_UNKNOWN);

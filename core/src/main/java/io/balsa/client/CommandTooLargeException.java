@@ -6,7 +6,7 @@ public final class CommandTooLargeException extends ClientException {
     private final int limit;
 
     /**
-     * Creates an exception with both sizes.
+     * Creates an exception that names the length and the limit.
      *
      * @param length length of the command or query, in bytes
      * @param limit largest length that is accepted, in bytes

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  *   REPLY             | connectionId | correlationId | status    | response ... |
  * </pre>
  *
- * <p>The current leader is not a record on the ring but a separate field. A change of the leader must reach the gateway even if the ring is
- * full, and only the newest value matters. The gateway handles this change before the records on the ring. So clients learn at once that a
- * leader is lost.
+ * <p>The current leader is not a record on the ring but a separate field. A change of the leader must reach the gateway
+ * even if the ring is full, and only the newest value matters. The gateway handles this change before the records on
+ * the ring. So clients learn at once that the leader has changed.
  *
  * <p>Threading: any number of threads offer; one thread calls {@link #leaderChanged}; one thread polls. The polling thread must continue to
  * poll while the ring is full. Ownership: offered buffers are borrowed for the call.

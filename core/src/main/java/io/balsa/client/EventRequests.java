@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Asks the leader for the events of the session. The leader answers as soon as there are new events. The client asks again only after it
  * has handled them. So a slow client does not delay other clients.
  *
- * <p>Nodes of the first release do not know this request and would close the connection. So the client does not ask them.
+ * <p>Nodes that run the first release of Balsa do not know this request and would close the connection. So the client
+ * does not ask them.
  *
  * <p>Threading: one owner.
  */
@@ -31,7 +32,7 @@ final class EventRequests {
 
     /** The current session, as counted by {@link CommandRequests#sessionCount}. */
     private long session = NO_SESSION;
-    /** Number of the last event that the handler has received or missed. */
+    /** Number of the last event that was passed to the handler or reported to it as missed. */
     private long lastNumber;
 
     private long correlationId = FIRST_CORRELATION_ID;
@@ -47,7 +48,7 @@ final class EventRequests {
         this.commands = commands;
     }
 
-    /** Called when a leader was found. The answer to an earlier request will not arrive. */
+    /** Called when a leader was found. A request that was sent on an earlier connection gets no answer. */
     void onLeaderFound() {
         isAsked = false;
     }

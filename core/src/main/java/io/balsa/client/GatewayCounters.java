@@ -33,7 +33,8 @@ public final class GatewayCounters {
     }
 
     /**
-     * Returns the number of rejected connections: the client expected another cluster or protocol version, or there were too many clients.
+     * Returns the number of connections that were rejected because the client expected another cluster or protocol
+     * version, or because there were too many clients.
      */
     public long refused() {
         return refused.get();

@@ -5,8 +5,9 @@ import org.agrona.DirectBuffer;
 /**
  * Receives client requests from the {@link IngressRing}, in the order in which the gateway put them there.
  *
- * <p>If a method returns false, the request stays at the head of the ring and polling stops. The ring then fills up and the gateway stops
- * reading its sockets. Threading: the consensus duty cycle. Ownership: buffers are borrowed.
+ * <p>If a method returns false, the request stays at the head of the ring and polling stops. The ring then fills up,
+ * and the gateway stops reading from the clients' sockets. Threading: the consensus duty cycle. Ownership: buffers are
+ * borrowed.
  */
 public interface IngressHandler {
     /**
@@ -29,8 +30,8 @@ public interface IngressHandler {
     boolean onQuery(long connectionId, long correlationId, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Receives a query that may be answered without messages to other nodes. By default, it is handled like a linearizable query, which is
-     * always fresh enough.
+     * Receives a query that this node may answer without asking other nodes. By default, it is handled like a
+     * linearizable query, which is always fresh enough.
      *
      * @param maxAgeNs maximum age of the state in nanoseconds; negative for a linearizable query that the leader may answer under its lease
      */

@@ -133,7 +133,7 @@ public final class IngressRing {
     }
 
     /**
-     * Adds a query that may be answered without messages to other nodes.
+     * Adds a query that this node may answer without asking other nodes.
      *
      * @param buffer contains the maximum age of the state in nanoseconds, as a little-endian long, and then the query
      * @param length total length of the age and the query, in bytes
@@ -148,7 +148,7 @@ public final class IngressRing {
         return offer(RELAXED_QUERY, connectionId, correlationId, buffer, offset, length);
     }
 
-    /** Adds a request for a snapshot from a client without credentials; returns false if the ring is full. */
+    /** Adds a request for a snapshot. The request has no credentials. Returns false if the ring is full. */
     public boolean offerTakeSnapshot(final long connectionId, final long correlationId) {
         return offerTakeSnapshot(connectionId, correlationId, NO_CREDENTIALS);
     }
@@ -193,7 +193,10 @@ public final class IngressRing {
         return offer(RECEIVE_EVENTS, connectionId, correlationId, buffer, offset, 2 * Long.BYTES);
     }
 
-    /** Adds a request to change the members or the leader from a client without credentials; returns false if the ring is full. */
+    /**
+     * Adds a request to change the members or the leader. The request has no credentials. Returns false if the ring is
+     * full.
+     */
     public boolean offerChangeCluster(
             final long connectionId, final long correlationId, final int operation, final int nodeId) {
         return offerChangeCluster(connectionId, correlationId, operation, nodeId, NO_CREDENTIALS);
@@ -237,8 +240,8 @@ public final class IngressRing {
         reader.taken = 0;
         ring.controlledRead(reader, limit);
         if (Rings.isAtBeginning(ring)) {
-            // A read stops at the end of the ring's memory. Read again from the beginning. Otherwise this method would
-            // return 0 although a request is waiting, and the thread would sleep.
+            // A read stops at the end of the ring's memory. So read once more, from the start of that memory. Otherwise
+            // this method would return 0 although a request is waiting, and the thread would sleep.
             ring.controlledRead(reader, limit - reader.taken);
         }
         return reader.taken;

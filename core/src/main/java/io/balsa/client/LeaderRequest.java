@@ -36,7 +36,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
     }
 
     /**
-     * Maximum number of attempts that may be lost without an answer. If more are lost, the cause is probably not a series of failed
+     * Maximum number of attempts that get no answer. If there are more, the cause is probably not a series of failed
      * leaders. More likely, the leader closes the connection because it does not know this kind of request.
      */
     private static final int MOST_IN_DOUBT = 3;
@@ -59,7 +59,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
 
     private long nowNs;
 
-    /** Starts looking for the leader; {@link #poll} continues. */
+    /** Starts looking for the leader; {@link #poll} continues the search. */
     LeaderRequest(
             final ClientConfig config,
             final String name,
@@ -80,7 +80,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
     /**
      * Finds the leader, sends the request and disconnects.
      *
-     * @param name name of the request in messages
+     * @param name name of the request, used in error messages
      * @throws NoLeaderException if no leader accepted the request within the request timeout
      * @throws IndeterminateOutcomeException if a leader received the request, but the result is unknown
      * @throws ConnectionRefusedException if a node rejects this client, for example because it belongs to another cluster

@@ -7,13 +7,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which node the client tries next: the node that others report as the leader. Without such a hint, it tries each member in turn.
+ * Decides which node the client tries next: the node that others report as the leader. Without such a hint, the client
+ * tries each member in turn.
  *
  * <p>The client knows the members from its settings and from the last leader that it reached. So the client still finds the cluster after
  * all the nodes in its settings were replaced.
  *
- * <p>If a leader has just failed, other nodes often still report it as the leader. The client ignores such hints. It also ignores hints
- * that form a cycle.
+ * <p>If a leader has just failed, other nodes often still report it as the leader. The client ignores such hints. It
+ * also ignores hints that form a cycle, such as two nodes that name each other.
  *
  * <p>Threading: one owner.
  */
@@ -23,8 +24,8 @@ final class LeaderSearch {
     private static final long MAX_PAUSE_NS = 50_000_000L;
 
     /**
-     * Number of timeouts after which the connect timeout doubles. It is more than two, because a single leader that hangs can cause two
-     * timeouts. They must not slow down the search for the next leader.
+     * Number of timeouts after which the connect timeout doubles. It is more than two, because a single leader that
+     * hangs can cause two timeouts. Those two must not slow down the search for the next leader.
      */
     private static final int LATE_PER_DOUBLING = 3;
 

@@ -24,7 +24,7 @@ public interface LocalPort {
     /**
      * Connects a client.
      *
-     * @param sendBytes number of bytes that the client wants to write at once
+     * @param sendBytes number of bytes that the client wants to write in one call
      * @param wakeClient wakes the client's thread; if the thread is not waiting, its next wait must end at once
      * @return null if the node has closed the port
      */

@@ -34,13 +34,13 @@ import org.jspecify.annotations.Nullable;
  *      +----------------------+----------------+---------------+-------------+
  * </pre>
  *
- * <p>With a node of the same process, the handshake starts at once. If a follower knows no leader, the client stays connected to it for a
- * moment. The follower reports a new leader as soon as there is one.
+ * <p>If the node runs in the same process, the handshake starts at once. If a follower knows no leader, the client
+ * stays connected to it for a moment. The follower reports a new leader as soon as there is one.
  *
  * <p>Threading: one owner. Ownership: buffers given to the listener are borrowed.
  */
 final class MemberConnection implements AutoCloseable {
-    /** Events for the owner. */
+    /** Notifies the owner of this connection. */
     interface Listener {
         /** Called when the leader, or a chosen node, has accepted the client. */
         void onFound();
@@ -139,7 +139,10 @@ final class MemberConnection implements AutoCloseable {
         return new MemberConnection(config, cluster, false, readers, selector, listener, nowNs);
     }
 
-    /** Does timed work, reads the received messages and passes them to the listener. */
+    /**
+     * Continues to connect if necessary, checks the timeouts, reads the received messages and passes them to the
+     * listener.
+     */
     void poll(final long currentNs) {
         nowNs = currentNs;
         try {
@@ -243,7 +246,7 @@ final class MemberConnection implements AutoCloseable {
         return found;
     }
 
-    /** Returns the problems with the nodes so far. */
+    /** Returns the problems that the client has had with the nodes so far. */
     NodeProblems problems() {
         return problems;
     }
@@ -413,8 +416,8 @@ final class MemberConnection implements AutoCloseable {
     }
 
     /**
-     * Handles a rejection. A mismatch of cluster, version or port throws an exception, but only if the client has never found a leader. In
-     * all other cases, the client just tries another node.
+     * Handles a rejection. Throws an exception if the cluster, the version or the port is wrong and the client has
+     * never found a leader. In all other cases, the client just tries another node.
      */
     private void onRefused(final boolean isMismatch, final String text) {
         fail("refused: " + text, nowNs);

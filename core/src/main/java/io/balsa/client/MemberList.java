@@ -52,7 +52,7 @@ final class MemberList {
                     Integer.valueOf(member.substring(0, idLength)),
                     MemberAddress.parse(member.substring(idLength + 1)));
         } catch (final IllegalArgumentException e) {
-            // Skip this member. The client still has the addresses from its settings, and the address of the leader.
+            // Skip this member. The client still has the leader's address and the addresses from the client's settings.
         }
     }
 }

@@ -13,7 +13,7 @@ import java.util.Set;
  * <p>Threading: one owner.
  */
 final class NodeProblems {
-    /** The last problem with each node since the client last found a node that serves it. */
+    /** The latest problem with each node. Cleared when the client finds a node that serves it. */
     private final Map<MemberAddress, String> byNode = new LinkedHashMap<>();
 
     private final Set<MemberAddress> wrongPorts = new HashSet<>();
@@ -46,7 +46,7 @@ final class NodeProblems {
         return last;
     }
 
-    /** Returns the last problem with each node since the client last found a node that serves it. */
+    /** Returns the latest problem with each node. Omits problems from before the last call of {@code onFound}. */
     @Override
     public String toString() {
         return byNode.isEmpty() ? "none" : String.join("; ", byNode.values());

@@ -9,8 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the unanswered requests, so that they can be sent again to another leader. Each one is stored as a complete frame except for the
- * checksum.
+ * Keeps the unanswered requests, so that they can be sent again to another leader. Each request is stored as a frame in
+ * which only the checksum is missing.
  *
  * <pre>
  *   sequence    oldest            next to send               next
@@ -122,7 +122,10 @@ final class OutstandingRequests {
         return nextToSend < next ? (int) (tailPosition - positions[slot(nextToSend)]) : 0;
     }
 
-    /** Returns whether the next request to send is the oldest unanswered one. If so, all others follow it on this connection. */
+    /**
+     * Returns whether the next request to send is the oldest unanswered one. If so, all other requests are sent after
+     * it on this connection.
+     */
     boolean isOldestNext() {
         return nextToSend == oldest && oldest < next;
     }
@@ -143,8 +146,8 @@ final class OutstandingRequests {
     }
 
     /**
-     * Finds room for the frame of the request {@link #next}; {@link #commit} adds it. If the frame is larger than the whole buffer, it must
-     * wait until the buffer is empty. The buffer then grows.
+     * Finds room for the frame of the request {@link #next}; {@link #commit} adds it. If the frame is larger than the
+     * whole buffer, the request must wait until the buffer is empty. The buffer then grows.
      *
      * @throws OutOfMemoryError if the memory cannot grow; nothing has changed
      * @param window maximum number of requests from the oldest unanswered one to the new one, inclusive
@@ -243,7 +246,7 @@ final class OutstandingRequests {
         buffer.putLong(offset(slot(sequence)) + offsetInFrame, value, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Marks every unanswered request of a lost connection to be sent again, in order. */
+    /** Marks every unanswered request of a lost connection, so that these requests are sent again in order. */
     void rewind(final SendBuffer lost) {
         // Check all requests, not only those before nextToSend. If another connection was lost earlier, nextToSend was
         // already reset to the oldest request.

@@ -26,15 +26,22 @@ import org.agrona.concurrent.SystemNanoClock;
  * exactly once (Raft dissertation, section 6.3). Unanswered queries are simply repeated. Commands that are outstanding at the same time are
  * applied in the order of their sequences.
  *
- * <p>Each request has a deadline. A request fails if its deadline passes, or if the cluster has evicted the session. If the command was
- * certainly not applied, the status that the handler gets means "not applied". Otherwise it gets {@link ResponseStatus#OUTCOME_UNKNOWN}.
+ * <p>Each request has a deadline. A request fails if its deadline passes, or if the cluster has evicted the session. If
+ * the command was certainly not applied, the handler gets a status that means "not applied". Otherwise the handler gets
+ * {@link ResponseStatus#OUTCOME_UNKNOWN}.
  *
  * <p>Threading: one thread, except {@link #wakeup}. Ownership: offered buffers are borrowed for the call and copied.
  */
 public final class PipelinedClient implements AutoCloseable {
-    /** There is no session with a leader at the moment. The request was not accepted; continue polling. */
+    /**
+     * Result of an offer: there is no session with a leader at the moment. The request was not accepted; continue
+     * polling.
+     */
     public static final long NOT_CONNECTED = -1;
-    /** The limit for unanswered requests, or for their bytes, is reached. The request was not accepted; poll and try again. */
+    /**
+     * Result of an offer: the limit for unanswered requests, or for their bytes, is reached. The request was not
+     * accepted; poll and try again.
+     */
     public static final long WINDOW_FULL = -2;
 
     private static final int FLUSH_THRESHOLD_BYTES = 32 * 1024;
@@ -248,7 +255,7 @@ public final class PipelinedClient implements AutoCloseable {
                 : added(queries.offer(buffer, offset, length, mode, deadlineNs, nowNs), queries.unsentBytes());
     }
 
-    /** Returns whether the leader could not open a session because its disk is full. That leader still answers queries. */
+    /** Returns whether a full disk has kept the leader from opening a session. That leader still answers queries. */
     boolean isDiskFull() {
         return commands.isDiskFull();
     }

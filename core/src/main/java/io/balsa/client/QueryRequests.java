@@ -43,7 +43,10 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     /** Time when the client started to wait for the next answer from the chosen node. */
     private long owedSinceNs;
 
-    /** Whether queries now go to a different node than before, which may have smaller limits or an older release. */
+    /**
+     * Whether queries now go to a different node than before. That node may have smaller limits or run an older
+     * release.
+     */
     private boolean isWayNew;
 
     /** Whether the {@link QueryWindow} stopped the last attempt to send. */
@@ -123,7 +126,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
         return requests.unsentBytes();
     }
 
-    /** Does timed work and handles the answers of the chosen node. */
+    /** Checks the timeouts and handles the answers of the chosen node. */
     void poll(final long currentNs) {
         nowNs = currentNs;
         if (reader != null) {
@@ -234,8 +237,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Returns the connection for queries. Returns null while the client tries the chosen nodes for the first time: queries wait until that
-     * attempt has ended.
+     * Returns the connection for queries. Returns null during the client's first attempt to reach the chosen nodes:
+     * queries wait until that attempt has ended.
      */
     private @Nullable MemberConnection way() {
         if (reader != null && (reader.isUp() || reader.problems().last().isEmpty())) {
@@ -254,9 +257,9 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Fails the queries that exceed the node's limit. The node would close the connection when it receives one of them, and later queries
-     * would never be sent. Also converts queries for a node of the first release, which would close the connection on an unknown kind of
-     * query.
+     * Fails the queries that exceed the node's limit. The node would close the connection when it receives one of them,
+     * and later queries would never be sent. If the node runs the first release, also converts the queries to the old
+     * format, because that node would close the connection on an unknown kind of query.
      */
     private void adaptToNode() {
         final MemberConnection way = way();

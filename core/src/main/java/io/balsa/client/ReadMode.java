@@ -13,8 +13,8 @@ import java.time.Duration;
  *       <td>a round of messages between the members, shared by all waiting queries</td><td>a majority of the members</td></tr>
  *   <tr><td>{@link #LEASE}</td><td>the same</td><td>none on the leader while its lease is valid</td>
  *       <td>a majority of the members, and their clocks</td></tr>
- *   <tr><td>{@link #localWithin}</td><td>every command answered up to a given time ago</td><td>a round of messages from time to time</td>
- *       <td>a majority of the members, now or a moment ago</td></tr>
+ *   <tr><td>{@link #localWithin}</td><td>every command that was answered more than a given time ago</td>
+ *       <td>a round of messages from time to time</td><td>a majority of the members, now or a moment ago</td></tr>
  *   <tr><td>{@link #LOCAL}</td><td>what the node has applied</td><td>none</td><td>the node</td></tr>
  * </table>
  *
@@ -28,9 +28,10 @@ public final class ReadMode {
     public static final ReadMode LINEARIZABLE = new ReadMode(-2);
 
     /**
-     * Linearizable as long as the clocks of the members run at the right speed. The leader answers without asking the other members. This
-     * is safe because a member grants no vote for some time after each message from the leader. This time is the lease. Without a valid
-     * lease, or on another node, the query is answered like a {@link #LINEARIZABLE} one.
+     * Linearizable as long as the clocks of the members run at the right speed. The leader answers without asking the
+     * other members. This is safe because a member grants no vote for some time after each message from the leader.
+     * This time is the lease. If the node is not the leader or has no valid lease, the query is answered like a
+     * {@link #LINEARIZABLE} one.
      *
      * <p>The speeds of the monotonic clocks must differ by less than 1 %. The clocks must keep running while a process is paused. If a
      * virtual machine is suspended or moved, its clock may stop. The answer may then be stale. {@code tick.ms} and {@code election.ticks}
@@ -51,10 +52,11 @@ public final class ReadMode {
     }
 
     /**
-     * Like {@link #LOCAL}, but with a limit for the age of the state. The state is at most {@code maxAge} old when the node executes the
-     * query. That is, the state contains every command that was answered more than {@code maxAge} earlier. If the node cannot guarantee
-     * this age, it asks the leader first. If the node cannot reach the leader, the client sends the query directly to the leader. Without a
-     * leader, the result is {@link ResponseStatus#TOO_OLD}.
+     * Like {@link #LOCAL}, but with a limit for the age of the state. The state is at most {@code maxAge} old when the
+     * node executes the query. That is, the state contains every command that was answered more than {@code maxAge}
+     * earlier. If the node cannot guarantee this limit, it asks the leader first. If the node cannot reach the leader,
+     * the client sends the query directly to the leader. If there is no leader, the result is
+     * {@link ResponseStatus#TOO_OLD}.
      *
      * @param maxAge maximum age, from 1 ms to 1 day, rounded down to milliseconds; create the object once and reuse it
      * @throws IllegalArgumentException if it is out of range

@@ -247,7 +247,7 @@ final class RequestEncoder {
     }
 
     /**
-     * Converts the frame of a query to the format of the first release.
+     * Converts the frame of a query to the format of the first Balsa release.
      *
      * @return the new length of the frame
      */

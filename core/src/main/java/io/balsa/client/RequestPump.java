@@ -42,10 +42,14 @@ final class RequestPump implements Runnable, ReplyHandler {
 
     private final Long2ObjectHashMap<Request> queries;
     /**
-     * Commands to send again because their session was lost before they had an effect. They are sent before new ones, to keep the order.
+     * Commands to send again because their session was lost before they had an effect. They are sent before new
+     * commands, to keep the order.
      */
     private final Deque<Request> again = new ArrayDeque<>();
-    /** Commands of the most recently lost session. They were offered before the commands in {@link #again}, so they are sent first. */
+    /**
+     * Commands to send again from the session that was lost most recently. They were offered before the commands in
+     * {@link #again}, so they are sent first.
+     */
     private final Deque<Request> returned = new ArrayDeque<>();
 
     private final UnsafeBuffer bytes;
@@ -78,7 +82,10 @@ final class RequestPump implements Runnable, ReplyHandler {
         }
     }
 
-    /** Completes when the first leader accepts the client, or exceptionally if that fails. */
+    /**
+     * Returns a future that completes when a leader first accepts the client. It completes exceptionally if the client
+     * fails to connect. If the pump continues without a leader, the future is complete from the start.
+     */
     CompletableFuture<Boolean> connected() {
         return connected;
     }
@@ -160,8 +167,8 @@ final class RequestPump implements Runnable, ReplyHandler {
             // Other nodes may accept the client, now or later. If no node does so in time, the requests fail with an
             // exception that gives the reason.
         }
-        // Clear the interrupt flag, which code chained to a future may have set. While it is set, the selector never
-        // waits.
+        // Clear the interrupt flag, which code chained to a future may have set. While the flag is set, the selector
+        // never waits.
         Thread.interrupted();
         if (!connected.isDone()) {
             if (client.isConnected() || client.isDiskFull()) {
@@ -179,8 +186,8 @@ final class RequestPump implements Runnable, ReplyHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        // Remove the request from the map last. If this method throws an exception, the request is then still in the
-        // map and can be completed later.
+        // Remove the request from the map only at the end. If this method throws an exception, the request is then
+        // still in the map and can be completed later.
         final Request request = commands.get(sequence);
         switch (status) {
             case OK -> request.answer(buffer, offset, length);
@@ -271,7 +278,10 @@ final class RequestPump implements Runnable, ReplyHandler {
         }
     }
 
-    /** Returns the time at which the pump must run again. This is no later than the deadline of the first request in each queue. */
+    /**
+     * Returns the time at which the pump must run again. This is no later than the deadline of the oldest request in
+     * each queue.
+     */
     private long nextDeadlineNs() {
         long nextNs = clock.nanoTime() + MAX_WAIT_NS;
         if (!connected.isDone()) {
@@ -378,7 +388,10 @@ final class RequestPump implements Runnable, ReplyHandler {
         failQueued(newLocalQueries, reason);
     }
 
-    /** Any thread may call this, because callers may queue requests after the client has ended. */
+    /**
+     * Fails all requests in the queue. Any thread may call this, because callers may queue requests after the client
+     * has ended.
+     */
     private static void failQueued(final RequestQueue queue, final ClientException reason) {
         Request request = takeNext(queue);
         while (request != null) {

@@ -31,7 +31,10 @@ final class RequestQueue {
     private static final IntUnaryOperator FREE_UNLESS_AWAITED = count -> count < 0 ? count : count + 1;
 
     private final AtomicReference<@Nullable Request> arrived = new AtomicReference<>();
-    /** Number of free places, or minus the number of waiting requests. A change from or to a negative value needs the lock. */
+    /**
+     * Number of free places. If requests are waiting, the value is negative: -3 means that three are waiting. A change
+     * from or to a negative value needs the lock.
+     */
     private final AtomicInteger freeCount;
 
     private final Object waitingLock = new Object();
@@ -111,7 +114,7 @@ final class RequestQueue {
         return true;
     }
 
-    /** Appends a request to the waiting ones, unless a place has just become free. */
+    /** Appends a request to the list of waiting requests, unless a place has just become free. */
     private void addLast(final Request request) {
         synchronized (waitingLock) {
             if (freeCount.getAndDecrement() > 0) {
@@ -135,8 +138,8 @@ final class RequestQueue {
     }
 
     /**
-     * Gives a free place to the first waiting request. This method also adds the request to the queue. If the waiting thread did that, a
-     * later request could overtake it.
+     * Gives a free place to the first waiting request. This method also adds the request to the queue. If the waiting
+     * thread added the request itself, a later request could overtake it.
      */
     private void admitFirstWaiting() {
         synchronized (waitingLock) {

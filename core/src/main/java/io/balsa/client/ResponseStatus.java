@@ -16,7 +16,10 @@ public enum ResponseStatus {
     REPLY_EVICTED(4),
     /** The sequence of the command is too far ahead of the oldest unanswered command of the session. The command was not applied. */
     WINDOW_EXCEEDED(5),
-    /** The request is larger than the node accepts, or the client has no memory for it; the message says which. Nothing was appended. */
+    /**
+     * The request is larger than the node accepts, or the client has no memory for it; the message says which of the
+     * two is the cause. Nothing was appended.
+     */
     TOO_LARGE(6),
     /** The command was applied, but its response exceeds the node's limit. */
     RESPONSE_TOO_LARGE(7),
@@ -47,9 +50,9 @@ public enum ResponseStatus {
     /** The cluster cannot be changed at the moment, for example because another change is in progress. Nothing changed; try again later. */
     CHANGE_DELAYED(13),
     /**
-     * The state of the node may be older than the query allows, and the node could not catch up. If there is a leader, the client first
-     * tries the query on the leader, and only then reports this status. Ask again later, or allow a higher age. A node that is loading a
-     * snapshot rejects all local queries with this status.
+     * The state of the node may be older than the query allows, and the node could not catch up. If there is a leader,
+     * the client first tries the query on the leader, and only then reports this status. Ask again later, or allow an
+     * older state. A node that is loading a snapshot rejects all local queries with this status.
      */
     TOO_OLD(14);
 

@@ -50,8 +50,8 @@ final class SilenceTimer {
     }
 
     /**
-     * Called when the client sends a ping. Call this even if the ping does not fit into the buffer: a full buffer means that the node is
-     * not reading.
+     * Called when the client sends a ping. Call this even if the ping does not fit into the buffer: a full send buffer
+     * means that the node is not reading.
      */
     void onPing(final long nowNs) {
         isPinging = true;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: any thread; the call blocks.
  */
 public final class SnapshotRequest {
-    /** Name of the request in messages. */
+    /** Name of the request, used in error messages. */
     static final String NAME = "snapshot";
 
     private static final long CORRELATION_ID = 1;

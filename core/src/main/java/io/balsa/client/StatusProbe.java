@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Requests the status of one node over a separate connection. Works whether or not the cluster has a leader.
  *
- * <p>{@link #ask(String, long, Duration)} sends a single request. To send requests repeatedly, reuse a probe object. It keeps its
- * connection open, so the node does not have to accept a new one each time.
+ * <p>{@link #ask(String, long, Duration)} sends a single request. To send requests repeatedly, reuse a probe object.
+ * The probe keeps its connection open, so the node does not have to accept a new connection each time.
  *
  * <p>Threading: one thread at a time; the calls block.
  */
@@ -87,7 +87,7 @@ public final class StatusProbe implements AutoCloseable {
         return of(address, clusterId, TlsConfig.ofSystemProperties().over(SelectorProvider.provider()));
     }
 
-    /** Creates a probe that uses the sockets of a client. */
+    /** Creates a probe that gets its sockets from the given provider. */
     static StatusProbe of(final String address, final long clusterId, final SelectorProvider sockets) {
         final MemberAddress parsed = MemberAddress.parse(address);
         try {
@@ -202,9 +202,10 @@ public final class StatusProbe implements AutoCloseable {
     }
 
     /**
-     * Sends the request. Repeats the request on a new connection in two cases. First, the node has closed the old connection, because it
-     * was idle or the node was restarted. Second, the node sent nothing on a new connection. Perhaps the node does not use TLS yet; if TLS
-     * is optional, the next connection does not use it.
+     * Sends the request. Repeats the request on a new connection in two cases. In the first case, the node has closed
+     * the old connection, because the connection was idle or the node was restarted. In the second case, the node has
+     * sent nothing on a new connection, perhaps because the node does not use TLS yet. If TLS is optional, the next
+     * connection is then made without TLS.
      */
     private void askAgainIfCut(final long deadlineNs, final Runnable question, final BooleanSupplier isAnswered)
             throws IOException {
@@ -263,7 +264,10 @@ public final class StatusProbe implements AutoCloseable {
         }
     }
 
-    /** Disconnects after each failure. Otherwise, a late answer could be mistaken for the answer to the next request. */
+    /**
+     * Disconnects; called after each failure. Otherwise, a late answer could be mistaken for the answer to the next
+     * request.
+     */
     private void disconnect() {
         greeted = false;
         connection.close();

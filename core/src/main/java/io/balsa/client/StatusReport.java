@@ -17,8 +17,8 @@ import io.balsa.monitoring.TimeDistribution;
  * @param commitIndex highest index known to be committed
  * @param appliedIndex highest index applied
  * @param snapshotIndex index of the newest complete snapshot, 0 for none
- * @param failedSnapshotIndex index of the last failed snapshot; 0 if none has failed since the last request for a snapshot. A later
- *     successful snapshot does not reset this value, so compare it with {@code snapshotIndex}
+ * @param failedSnapshotIndex index of the last failed snapshot; 0 if none has failed since a snapshot was last
+ *     requested. A later successful snapshot does not reset this value, so compare it with {@code snapshotIndex}
  * @param syncMode when the node syncs log writes to disk
  * @param processId process id in the operating system
  * @param uptimeMs time since the start, in milliseconds
@@ -29,8 +29,8 @@ import io.balsa.monitoring.TimeDistribution;
  * @param slowSyncs number of syncs that took longer than 10 ms
  * @param slowSyncNs total time of the slow syncs, in nanoseconds
  * @param mappedBytes bytes of the log files that are mapped into memory; the kernel keeps the most recently used parts in RAM
- * @param offHeapBytes memory outside the heap: the append buffer and the offset index of the log, and the replies kept for clients. It does
- *     not include the memory of the state machine
+ * @param offHeapBytes memory outside the heap: the append buffer and the offset index of the log, and the replies kept
+ *     for clients. The value does not include the memory of the state machine
  * @param commands number of commands applied
  * @param queries number of queries answered
  * @param elections number of terms in which the node was leader
@@ -42,7 +42,8 @@ import io.balsa.monitoring.TimeDistribution;
  *     separately
  * @param commandVersion active version of commands, according to the entries that the node has applied
  * @param newestCommandVersion newest version of commands that the node supports. A new version becomes active once all members support it
- * @param commitTimes commit latencies: the time until a majority had stored a command. The node measures them only while it is the leader
+ * @param commitTimes commit latencies: the time that a majority needed to store a command. The node measures them only
+ *     while it is the leader
  * @param syncTimes durations of the log syncs
  * @param stateAgeNs time since the node's state was last known to be up to date, in nanoseconds; -1 if not known
  * @param stateDifference members whose state differs from this node's state
@@ -95,8 +96,8 @@ public record StatusReport(
         int voterCount,
         int witnessCount) {
     /**
-     * Creates the report of a node that is not a witness. Log origin, command versions, times, state differences, zones and voters are left
-     * empty.
+     * Creates the report of a node that is not a witness. Log origin, command versions, latencies, state age, state
+     * differences, zones and voters are left empty.
      */
     public StatusReport(
             final long clusterId,

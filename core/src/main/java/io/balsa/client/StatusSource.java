@@ -17,7 +17,7 @@ public interface StatusSource {
      */
     void fill(StatusReplyEncoder reply);
 
-    /** Returns the origin of the node's log, a random number, or 0 if it is not known. */
+    /** Returns the random number that identifies the node's log (its origin). Returns 0 if that number is not known. */
     default long logOrigin() {
         return 0;
     }

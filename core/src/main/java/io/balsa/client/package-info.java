@@ -1,9 +1,9 @@
 /**
  * Connects a program to a cluster.
  *
- * <p>Most users need only {@link io.balsa.client.BalsaClient}. It blocks, and threads can share it. It uses a
- * {@link io.balsa.client.PipelinedClient}, which a single thread polls. {@code PipelinedClient} keeps many requests outstanding and
- * allocates no memory for them.
+ * <p>Most users need only {@link io.balsa.client.BalsaClient}. It blocks, and threads can share it. Internally, it uses
+ * a {@link io.balsa.client.PipelinedClient}, which a single thread polls. {@code PipelinedClient} keeps many requests
+ * outstanding and allocates no memory for them.
  *
  * <p>A client in the same process as a node reaches that node through memory ({@link io.balsa.client.ClientConfig.LocalNode}). Two
  * in-memory pipes replace the socket; everything else is the same. If another node becomes leader, the client connects to that one over the

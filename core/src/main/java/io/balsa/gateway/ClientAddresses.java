@@ -63,8 +63,8 @@ final class ClientAddresses {
     }
 
     /**
-     * Returns the members except this node, as {@code id=host:port,id=host:port}. If the address of a member is not known, nothing follows
-     * its {@code =}. A very long list is truncated.
+     * Returns all members other than this node, as {@code id=host:port,id=host:port}. If the address of a member is not
+     * known, nothing follows its {@code =}. A very long list is truncated.
      */
     String otherMembers() {
         return otherMembers;

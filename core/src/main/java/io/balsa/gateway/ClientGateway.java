@@ -199,7 +199,8 @@ public final class ClientGateway implements ClientPort {
 
     private boolean isSilent(final GatewayConnection connection, final long nowNs) {
         if (connection.isReadPaused()) {
-            // The node has paused reading, so it cannot know whether the client is silent.
+            // The node has stopped reading from this connection for now, so it cannot know whether the client is
+            // silent.
             return false;
         }
         final boolean open = connection.state() == GatewayConnection.State.OPEN;

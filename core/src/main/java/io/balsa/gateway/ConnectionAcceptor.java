@@ -32,7 +32,10 @@ final class ConnectionAcceptor implements Consumer<SelectionKey>, AutoCloseable 
     private final GatewayCounters counters;
     private final ServerSocketChannel listener;
     private final SelectionKey key;
-    /** Whether accepting is paused. It starts paused, until the first call of {@link #resume}, which sets the time. */
+    /**
+     * Whether accepting is paused. It is paused until the first call of {@link #resume}, because the gateway does not
+     * know the current time before that call.
+     */
     private boolean paused = true;
 
     private boolean hasWarned;

@@ -32,8 +32,8 @@ final class ConnectionBuffers {
     private long trimmedNs;
     private boolean hasTrimmed;
     /**
-     * Whether an allocation has failed. If so, no allocation is tried until the next trim. Each failed attempt makes the JVM collect
-     * garbage and block for half a second.
+     * Whether an allocation has failed. If so, no allocation is tried until {@code trim} resets this flag. Each failed
+     * attempt makes the JVM collect garbage and block for half a second.
      */
     private boolean ranOut;
 

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The connections of the gateway, in slots that are reused.
  *
- * <p>The id of a connection contains its slot and a number that grows with each connection. So an answer to a closed connection does not
- * reach the next connection in the same slot. Also, a newer connection has a higher id:
+ * <p>The id of a connection contains its slot and a number that increases with each new connection. So an answer to a
+ * closed connection does not reach the next connection in the same slot. Also, a newer connection has a higher id:
  *
  * <pre>
  *   63              16 15       0

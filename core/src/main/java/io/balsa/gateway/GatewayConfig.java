@@ -88,7 +88,7 @@ public final class GatewayConfig {
         return gatewayId;
     }
 
-    /** Returns the client addresses of the members at the start, as {@code host:port}. */
+    /** Returns the client addresses that the members have when the gateway starts, as {@code host:port}. */
     Map<Integer, String> clientAddresses() {
         return clientAddresses;
     }
@@ -169,7 +169,10 @@ public final class GatewayConfig {
             return this;
         }
 
-        /** Sets how many clients may be connected at a time, from 1 to 65,000. Further clients are rejected with a reason. Default: 256. */
+        /**
+         * Sets how many clients may be connected at a time, from 1 to 65,000. Further clients are rejected and told
+         * why. Default: 256.
+         */
         public Builder maxConnections(final int count) {
             maxConnections = count;
             return this;
@@ -233,7 +236,10 @@ public final class GatewayConfig {
             return this;
         }
 
-        /** Sets how long a client may be silent before its connection is closed. Clients ping far more often. Default: 60,000 ms. */
+        /**
+         * Sets how long a client may be silent before its connection is closed. Clients send pings at much shorter
+         * intervals. Default: 60,000 ms.
+         */
         public Builder idleTimeoutMs(final long millis) {
             idleTimeoutMs = millis;
             return this;

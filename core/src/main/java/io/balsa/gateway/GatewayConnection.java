@@ -73,8 +73,8 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     private boolean writePending;
     private boolean flushQueued;
     /**
-     * Whether the client has read some of the remaining messages of an ending connection since the previous call of
-     * {@link #waitingSinceNs(long)}.
+     * Whether the client has read more bytes since the previous call of {@link #waitingSinceNs(long)}. Used only while
+     * the connection is ending.
      */
     private boolean readsLastMessages;
 
@@ -90,7 +90,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
      * the start of the state. See also {@link #waitingSinceNs(long)}.
      */
     private long waitingSinceNs;
-    /** Start of the state {@link State#ENDING}. */
+    /** Time when the connection entered the state {@link State#ENDING}. */
     private long endingSinceNs;
 
     GatewayConnection(final int slot, final ConnectionBuffers memory, final Events events) {
@@ -164,7 +164,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         }
     }
 
-    /** Keeps the bytes that were read but not handled; returns false if there is no memory for them. */
+    /** Keeps the bytes that were read but not handled yet; returns false if there is no memory for them. */
     boolean keep(final ReceiveBuffer read) {
         final ByteBuffer buffer = memory.take();
         if (buffer == null) {
@@ -221,7 +221,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         }
     }
 
-    /** Writes as much as the link accepts. If bytes are left, waits until the link is writable again. */
+    /** Writes as much as the link accepts. Any remaining bytes are written later, when the link is writable again. */
     void flush() throws IOException {
         final Link current = Objects.requireNonNull(link);
         // A link that was full accepts more bytes only after the client has read some.
@@ -361,7 +361,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return readPaused;
     }
 
-    /** Returns whether bytes wait until the link is writable again. */
+    /** Returns whether some bytes are waiting for the link to become writable. */
     boolean isWritePending() {
         return writePending;
     }

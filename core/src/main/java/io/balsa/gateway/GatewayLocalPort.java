@@ -50,8 +50,8 @@ final class GatewayLocalPort implements LocalPort {
 
     @Override
     public @Nullable Link connect(final int sendBytes, final Runnable wakeClient) {
-        // Remove connections that their clients have closed, or the queue could grow forever. After a fatal error, the
-        // node accepts no clients, but they keep trying until the application closes the node.
+        // Remove connections that their clients have closed. Otherwise the queue could grow forever: after a fatal
+        // error, the node accepts no clients, but they keep trying until the application closes the node.
         arrived.removeIf(LocalLink::isAbandoned);
         final LocalLink link = LocalLink.create(sendBytes, config.maxResponseBytes(), wakeClient, this::signal);
         final LocalLink nodeSide = link.otherSide();

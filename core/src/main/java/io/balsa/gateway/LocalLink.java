@@ -33,7 +33,7 @@ final class LocalLink implements Link {
      * Creates the client's side of a new connection. Data that is longer than a pipe is transferred in pieces, and each piece costs two
      * wake-ups.
      *
-     * @param sendBytes number of bytes that the client wants to write at once
+     * @param sendBytes number of bytes that the client wants to write in one call
      * @param answerBytes length of the longest answer
      */
     static LocalLink create(
@@ -85,7 +85,7 @@ final class LocalLink implements Link {
         }
     }
 
-    /** Returns the operations that the owner waits for and that are possible now. */
+    /** Of the operations that the owner waits for, returns those that are possible now. */
     int readyOperations() {
         final int readable = in.isReadable() ? SelectionKey.OP_READ : 0;
         final int writable = out.hasRoom() ? SelectionKey.OP_WRITE : 0;

@@ -31,7 +31,10 @@ final class MemoryPipe {
         readerView = writerView.duplicate();
     }
 
-    /** Copies as many bytes as there is room for. If some are left, {@link #takeWaitingWriter} reports this to the reader. */
+    /**
+     * Copies as many bytes as there is room for. If some bytes do not fit, {@link #takeWaitingWriter} reports this to
+     * the reader.
+     */
     int write(final ByteBuffer source) {
         int count = copyIn(source);
         if (source.hasRemaining()) {

@@ -117,7 +117,7 @@ final class ReplyWriter {
             final int bodyLength) {
         final int headLength = ClientFrame.HEAD_LENGTH + CommandReplyEncoder.BLOCK_LENGTH;
         if (headLength + bodyLength > largestFrame) {
-            // The response length that the log allows is higher than this node's own setting. The client would treat
+            // The limit in the log allows longer responses than this node's own setting does. The client would treat
             // the long frame as damaged and repeat the command forever.
             commandReply(connection, sessionId, sequence, ResponseStatus.RESPONSE_TOO_LARGE.code(), body, offset, 0);
             return;
@@ -185,9 +185,9 @@ final class ReplyWriter {
     }
 
     /**
-     * Sends the list of members if it has changed since the client last got it. The client may need the list when this node fails. The list
-     * is sent in a Pong. Clients of the first release ignore the body of a Pong, but would close the connection if they received an unknown
-     * message.
+     * Sends the list of members if it has changed since the client last got it. The client may need the list to find
+     * another node if this node fails. The list is sent in a Pong. Clients of the first release ignore the body of a
+     * Pong, but would close the connection if they received an unknown message.
      */
     void changedMembers(final GatewayConnection connection) {
         if (connection.noteMemberList(addresses.listVersion())) {
@@ -243,7 +243,7 @@ final class ReplyWriter {
             if (connection.sendBuffer().isAttached()) {
                 flush(connection);
             } else {
-                // A flush frees the buffers of clients that have read their replies.
+                // A flush frees the buffers of those clients that have read their replies.
                 flushAll();
             }
             at = connection.isConnected() ? connection.claimMore(length) : SendBuffer.FULL;

@@ -240,7 +240,10 @@ final class RequestDispatcher {
                         + config.connectionBufferBytes() + ", nodeId=" + config.nodeId() + "; send a smaller request");
     }
 
-    /** Rejects a client that exceeds the connection limit. Called as soon as that client requests anything other than the status. */
+    /**
+     * Rejects a client that connected after the connection limit was reached. Called as soon as that client requests
+     * anything other than the status.
+     */
     Verdict refuseBeyondLimit(final GatewayConnection connection) {
         return refuse(
                 connection,
@@ -278,8 +281,8 @@ final class RequestDispatcher {
             final UnsafeBuffer text = tooLarge("command", commandBytes);
             final int status = ResponseStatus.TOO_LARGE.code();
             writer.commandReply(connection, sessionId, sequence, status, text, 0, text.capacity());
-            // Accept no later command on this connection, to keep the order. If the rejection is lost, the client sends
-            // this command again. Another leader may then accept it, after the later commands.
+            // To keep the order, accept no later command on this connection. If the rejection is lost, the client sends
+            // this command again. Another leader could then append this command after the later ones.
             writer.reconnect(connection, leadership.leaderId());
             return Verdict.TAKEN;
         }

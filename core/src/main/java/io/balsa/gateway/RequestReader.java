@@ -107,8 +107,8 @@ final class RequestReader implements GatewayConnection.Events {
     private int takeFrames(final GatewayConnection connection, final ReceiveBuffer received) {
         final int taken = dispatchFrames(connection, received);
         if (connection.state() == GatewayConnection.State.VISITING && received.isEmpty()) {
-            // The client is beyond the connection limit and may only ask for the status. It sent its hello without a
-            // status request, so reject it.
+            // The client connected after the connection limit was reached, and may only ask for the status. It sent its
+            // hello without a status request, so reject it.
             dispatcher.refuseBeyondLimit(connection);
         }
         if (!connection.takesReplies()) {

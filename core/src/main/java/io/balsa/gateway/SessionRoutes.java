@@ -4,11 +4,12 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which connection serves a session: the newest one that sent a command of the session. Replies go to that connection.
+ * Records which connection serves a session: the newest connection that has sent a command of the session. Replies go
+ * to that connection.
  *
- * <p>An older connection of the same session is closed. The client no longer uses it, perhaps because this node did not read for a while.
- * The client sends all unanswered commands again on the new connection. The commands left on the old connection would only be applied as
- * duplicates, or too late.
+ * <p>An older connection of the same session is closed. The client no longer uses it, perhaps because this node did not
+ * read from it for a while. The client sends all unanswered commands again on the new connection. The commands left on
+ * the old connection would only be applied as duplicates, or too late.
  *
  * <p>Each connection serves at most one session. Threading: the gateway's thread.
  */

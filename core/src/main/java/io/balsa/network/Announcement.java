@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  * @param address the address as {@code host:peerPort:clientPort}, at most {@link #MAX_ADDRESS_BYTES}
  */
 public record Announcement(int nodeId, long generation, String address) {
-    /** Generation for a node that has announced nothing. The address comes from the settings of another member. */
+    /** Generation for a node that has announced nothing. Its address then comes from the settings of another member. */
     public static final long FROM_SETTINGS = 0;
 
     /** Length of the longest address in UTF-8. It is enough for every host name that a name server accepts. */
@@ -26,8 +26,8 @@ public record Announcement(int nodeId, long generation, String address) {
     }
 
     /**
-     * Returns whether this announcement replaces another announcement of the same node. All members decide in the same way, even if the
-     * generations are equal.
+     * Returns whether this announcement replaces another announcement about the same node. All members decide in the
+     * same way, even if the generations are equal.
      */
     public boolean replaces(final Announcement other) {
         return generation == other.generation ? address.compareTo(other.address) > 0 : generation > other.generation;

@@ -35,7 +35,7 @@ public interface AnnouncementHandler {
     boolean onAnnouncement(Announcement announcement);
 
     /**
-     * Called when a node that is not connected reports its own address.
+     * Called when a node that has no connection to this node reports its own address.
      *
      * @return false if the text is not an address
      */

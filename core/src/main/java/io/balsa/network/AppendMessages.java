@@ -11,8 +11,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes append requests, whose heads have been checked. Checks the entries of a request, and passes the request to the core. Then writes
- * the entries that the core has accepted to the log.
+ * Decodes append requests. The caller has already checked their heads. Checks the entries of a request, and passes the
+ * request to the core. Then writes the entries that the core has accepted to the log.
  *
  * <p>Threading: the transport's thread. Ownership: buffers are borrowed for the call; entries are copied once, to the log. Allocates
  * nothing.
@@ -84,8 +84,8 @@ final class AppendMessages {
         } else if (entries.isAnyWithheld()) {
             return "an entry has no payload, but this node is not a witness";
         }
-        // Always accept empty entries, even if the disk is full. Only leaders create them, and one message can contain
-        // several.
+        // Always accept empty entries, even if the disk is full. They come from leaders, never from clients. One
+        // message can contain several.
         final boolean hasRoom = entries.areEmpty() || log.canTake(entries.length());
         final int takenCount = hasRoom ? entryCount : heldCount(prevIndex, entriesTerm, entryCount);
         if (takenCount < entryCount) {
@@ -104,8 +104,8 @@ final class AppendMessages {
             return null;
         }
         if (takenCount > 0 && entriesTerm != prevTerm && removeOtherTerm(from, term, prevTerm)) {
-            // Entries were removed, so the check for room above is out of date. Ignore this message; the leader sends
-            // the entries again.
+            // Entries were removed from the log, so the check for room above is out of date. Ignore this message; the
+            // leader sends the entries again.
             return null;
         }
         final long writeFrom =
@@ -117,8 +117,8 @@ final class AppendMessages {
     }
 
     /**
-     * If the first entry of the message has term stamps (see {@code TermStamps}), compares them with the log. Returns whether entries were
-     * removed.
+     * If the first entry of the message has term stamps (see {@code TermStamps}), compares them with the log. Returns
+     * whether entries were removed from the log as a result.
      */
     private boolean removeOtherTerm(final int from, final long term, final long prevTerm) {
         final int offset = entries.offsetAfter(0);

@@ -18,7 +18,8 @@ public interface FrameHandler {
     boolean onFrame(int fromPeerId, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Called when a part of a message has arrived and the rest is still missing. A long message may take longer than an election timeout.
+     * Called when a part of a message has arrived and the rest is still missing. A long message may take longer than an
+     * election timeout to arrive.
      *
      * @param templateId type of the message
      */
@@ -27,7 +28,8 @@ public interface FrameHandler {
     }
 
     /**
-     * Called when a node of this cluster that is not connected reports its address, see {@link Transport#introduce}.
+     * Called when a node of this cluster reports its address while it has no connection to this node, see
+     * {@link Transport#introduce}.
      *
      * @return false if the text is not an address
      */

@@ -48,7 +48,8 @@ public final class FreePorts {
     }
 
     /**
-     * Checks that a second address leads to a free port of this machine. Listens on the port, and then connects to the second address.
+     * Checks that a port of this machine is free, and can be reached at another address. Listens on the port, and then
+     * connects to the other address.
      *
      * @throws IOException if the port is not free, or the other address accepts no connection
      */

@@ -14,14 +14,14 @@ public interface IndexReportHandler {
     int WITNESS = 65_535;
 
     /**
-     * Called when a connection to a peer is ready. Messages that are sent during this call are the first on the connection, except for the
-     * origin of the log.
+     * Called when a connection to a peer is ready. Messages that are sent during this call are the first on the
+     * connection. Only the message with the origin of the log precedes them.
      */
     void onPeerConnected(int peerId);
 
     /**
-     * Receives the report of a peer. It describes the peer's own log, and contains the highest index that this node has ever reported to
-     * the peer.
+     * Receives the report of a peer. The report describes the peer's own log, and contains the highest index that this
+     * node has ever reported to the peer.
      *
      * @param heldIndex up to this index, the peer has the log on disk and knows that it is committed
      * @param rememberedIndex the highest {@code heldIndex} that the peer has ever received from this node, 0 for none

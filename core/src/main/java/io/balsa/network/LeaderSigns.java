@@ -7,7 +7,7 @@ import io.balsa.codec.sbe.peer.SnapshotPartDecoder;
 import io.balsa.consensus.RaftInput;
 
 /**
- * Tells the core that its leader is alive while heartbeats wait behind long messages.
+ * Tells the core that its leader is alive, even if long messages delay the heartbeats.
  *
  * <p>Only a leader sends append requests, so any bytes of an append request show that the leader is alive. Parts of snapshots are weaker
  * evidence, because other members also send them, for example a former leader. So only a few parts count as a sign of life after each

@@ -1,6 +1,9 @@
 package io.balsa.network;
 
-/** The counters of a transport, which start at 0 when it starts. Status pages show them with these names and in this order. */
+/**
+ * The counters of a transport. They are 0 when the transport starts. Status pages show them with these names and in
+ * this order.
+ */
 public enum NetworkCounter {
     /** Messages accepted for sending. */
     MESSAGES_SENT,
@@ -22,7 +25,10 @@ public enum NetworkCounter {
     APPENDS_WITHOUT_ROOM,
     /** Messages that were damaged, too long, invalid or of a wrong version. The connection is closed after each such message. */
     BAD_MESSAGES,
-    /** Connections that did not start with a valid Hello, so the other side is not a member, or is not a Balsa node. */
+    /**
+     * Connections that did not start with a valid Hello. The other side of such a connection is not a member, or is not
+     * a Balsa node.
+     */
     BAD_HANDSHAKES,
     /** Connections closed because the handshake took too long. */
     HANDSHAKE_TIMEOUTS,
@@ -32,9 +38,9 @@ public enum NetworkCounter {
     REFUSED_BY_PEER,
     /** Attempts to connect that failed. */
     CONNECTS_FAILED,
-    /** Connections to members that were opened. */
+    /** Connections that were opened between this node and other members. */
     CONNECTIONS_OPENED,
-    /** Connections to members that ended, for any reason. */
+    /** Connections that ended, for any reason, between this node and other members. */
     CONNECTIONS_LOST,
     /** Connections that ended because the same member opened a newer one. */
     CONNECTIONS_REPLACED,

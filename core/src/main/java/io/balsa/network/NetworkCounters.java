@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /**
  * The counter values of a transport.
  *
- * <p>Threading: only the transport's thread writes. Any thread may read, and may see a value slightly late. Allocates nothing after
- * construction.
+ * <p>Threading: only the transport's thread writes. Any thread may read, and may see a slightly outdated value.
+ * Allocates nothing after construction.
  */
 public final class NetworkCounters {
     private final AtomicLongArray values = new AtomicLongArray(NetworkCounter.values().length);

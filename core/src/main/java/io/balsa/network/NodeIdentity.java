@@ -5,7 +5,8 @@ package io.balsa.network;
  *
  * @param clusterId id of the cluster; nodes of different clusters reject each other
  * @param nodeId id of the node, from 1, unique in the cluster
- * @param incarnation random number, created with the node's data directory; it differs if the node returns with another directory
+ * @param incarnation random number, created with the node's data directory; it changes if the node restarts with
+ *     another directory
  */
 public record NodeIdentity(long clusterId, int nodeId, long incarnation) {
     /**

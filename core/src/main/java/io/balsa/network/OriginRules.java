@@ -4,9 +4,9 @@ import io.balsa.log.Origin;
 import org.agrona.DirectBuffer;
 
 /**
- * Keeps messages from the core if they refer to the log of another cluster with the same cluster id. Nodes recognize such a log by its
- * origin, a random id. The default methods accept all messages, and are for groups without origins. {@link PeerOrigins} implements the
- * rules for groups with origins.
+ * Prevents messages from reaching the core if they refer to the log of another cluster with the same cluster id. Nodes
+ * recognize such a log by its origin, a random id. The default methods accept all messages, and are for groups without
+ * origins. {@link PeerOrigins} implements the rules for groups with origins.
  *
  * <p>Threading: the transport's thread.
  */
@@ -14,7 +14,7 @@ public interface OriginRules {
     /** Rules for a group without origins. */
     OriginRules NONE = new OriginRules() {};
 
-    /** Called when a connection to a peer is ready, and when it has ended. */
+    /** Called when a connection to a peer is ready, and again when the connection has ended. */
     default void onConnection(final int peerId) {}
 
     /**
@@ -24,7 +24,7 @@ public interface OriginRules {
      */
     default void onStatement(final int from, final Origin origin, final boolean isCommitted, final long unseenIndex) {}
 
-    /** Called just before entries are written to the log. They replace any old entries from the first index on. */
+    /** Called just before entries are written to the log. They replace any old entries from {@code firstIndex} on. */
     default void beforeEntriesWritten(
             final long firstIndex, final DirectBuffer frames, final int offset, final int endOffset) {}
 

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * first. The next checks cover the values, and the checksum, index and term of every entry. An invalid message is counted and logged with
  * the reason. The transport then closes the connection, because after damage the start of the next message is unknown.
  *
- * <p>Threading: the transport's thread. Ownership: buffers are borrowed for the call; entries are copied once, to the log. Allocates memory
- * only if a peer connects for the first time, for addresses, and if a message is invalid.
+ * <p>Threading: the transport's thread. Ownership: buffers are borrowed for the call; entries are copied once, to the
+ * log. Allocates memory only when a peer connects for the first time, an address arrives, or a message is invalid.
  */
 public final class PeerDispatcher implements FrameHandler {
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
@@ -351,7 +351,7 @@ public final class PeerDispatcher implements FrameHandler {
             return "number out of range";
         }
         // If the sender lacks an entry that is committed on this node, the sender's log counts as empty, whatever its
-        // length. Its term still counts.
+        // length. The sender's term is still used as usual.
         final boolean isBehind = origins.isBehind(from);
         raft.onVoteRequest(
                 from,

@@ -91,7 +91,10 @@ public final class PeerMessage {
         return (a | b | c) >>> NUMBER_BITS != 0;
     }
 
-    /** Returns the length of the longest append request in bytes. It contains entries up to the limit, or a single larger entry. */
+    /**
+     * Returns the length of the longest append request in bytes. That request contains up to {@code maxAppendBytes} of
+     * entries, or a single larger entry.
+     */
     static int maxAppendLength(final int maxAppendBytes, final int maxPayloadLength) {
         final int entriesLength = Math.max(maxAppendBytes, EntryFrame.alignedLength(maxPayloadLength));
         return Math.addExact(BLOCK_OFFSET + AppendRequestEncoder.BLOCK_LENGTH, entriesLength);

@@ -131,7 +131,9 @@ final class PeerOrigin {
         kinship = Kinship.FOREIGN;
     }
 
-    /** Returns true the first time that the two logs are found to be foreign, so that this is logged only once. */
+    /**
+     * Returns true the first time that the peer's log is found to be foreign, so that the node reports this only once.
+     */
     boolean isToBeReported() {
         if (origin.equals(reported)) {
             return false;

@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  *   not committed   another              OPEN       a normal conflict, which Raft resolves
  * </pre>
  *
- * <p>An origin is stored in a log entry. If two logs have different origins, they differ at the lower of the two origin indexes, and at all
- * later indexes. If the logs still have the same term at one of these indexes, they are foreign to each other.
+ * <p>An origin is stored in a log entry. If two logs have different origins, they differ at the lower of the two origin
+ * indexes, and at all later indexes. If both logs nevertheless have the same term at one of these indexes, they are
+ * foreign to each other.
  *
  * <p>In two cases an origin is unknown, and the logs are assumed to be the same. The peer may use a protocol version without origins. Or an
  * older release may have deleted the entry with the origin.
@@ -42,7 +43,7 @@ public final class PeerOrigins implements OriginRules {
     private final RaftStatus raft;
     private final LogOrigin own;
     private final Int2ObjectHashMap<PeerOrigin> peersById = new Int2ObjectHashMap<>();
-    /** All nodes that were connected since the start. */
+    /** All peers that have been connected at some time since this node started. */
     private PeerOrigin[] peers = {};
 
     /**
@@ -157,9 +158,9 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns whether this node already knows a different leader of the same term, whose log has a different origin. Each start of the
-     * cluster elects its own leaders. A node without a committed origin may get messages from both leaders. It keeps following the first
-     * one.
+     * Returns whether this node already knows a different leader of the same term, whose log has a different origin.
+     * Each start of the cluster elects its own leaders. A node without a committed origin may get messages from both
+     * leaders. That node keeps following the first leader.
      */
     private boolean isRival(final int leaderId, final long leaderTerm) {
         final int knownId = raft.leaderId();
@@ -205,9 +206,9 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns whether both logs have the same index and term at an index where their entries must differ, because their origins differ. If
-     * the index is beyond this node's log, the last entry of this log is compared. If its term is equal, the core would wrongly assume that
-     * the peer has the same entry.
+     * Returns whether both logs have the same index and term at an index where their entries must differ, because their
+     * origins differ. If the index is beyond this node's log, the last entry of this log is compared instead. If that
+     * entry has the given term, the core would wrongly assume that the peer has the same entry.
      */
     private boolean agreesWhereItCannot(final PeerOrigin peer, final long index, final long term) {
         final long heldIndex = Math.min(index, raft.lastIndex());

@@ -85,8 +85,8 @@ public class PeerPublisher {
     }
 
     /**
-     * Selects the peers that get entries without payloads. The predicate may be true only for a witness. The peer must have reported this
-     * role on its current connection.
+     * Selects the peers that get entries without payloads. The predicate may be true only for a witness. The peer must
+     * have reported on its current connection that it is a witness.
      */
     public void withholdPayloadsFrom(final IntPredicate witnesses) {
         isWitness = witnesses;
@@ -254,7 +254,10 @@ public class PeerPublisher {
         return sender.send(peerId);
     }
 
-    /** Tells a peer the state of this node's log, and what this node remembers about the peer; see {@link IndexReportHandler#onIndexReport}. */
+    /**
+     * Tells a peer the state of this node's log, and the highest index that the peer has ever reported; see
+     * {@link IndexReportHandler#onIndexReport}.
+     */
     public boolean sendIndexReport(
             final int peerId, final long heldIndex, final long rememberedIndex, final int commandVersion) {
         indexReport
@@ -268,8 +271,8 @@ public class PeerPublisher {
     }
 
     /**
-     * Tells a peer the zone of this node; see {@link IndexReportHandler#onZone}. If the peer's protocol version has no zones, sends nothing
-     * and returns true.
+     * Tells a peer which zone this node is in; see {@link IndexReportHandler#onZone}. If the peer's protocol version
+     * has no zones, sends nothing and returns true.
      */
     public boolean sendZone(final int peerId, final int number) {
         final int version = sender.version(peerId);

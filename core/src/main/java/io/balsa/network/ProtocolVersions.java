@@ -7,8 +7,8 @@ import io.balsa.consensus.membership.Membership;
  * The range of protocol versions that a node supports. The schema {@code peer.xml} defines the versions. Two nodes use the newest version
  * that both support. A new release also supports the versions of earlier releases, so a cluster can be upgraded node by node.
  *
- * <p>A message that needs a newer version is not sent to a node with an older one. {@link Transport#version} returns the version for a
- * node.
+ * <p>A message that needs a newer version is not sent to a node that uses an older version. {@link Transport#version}
+ * returns the version for a node.
  *
  * @param oldest oldest supported version, inclusive, from 1
  * @param newest newest supported version, inclusive
@@ -32,7 +32,10 @@ public record ProtocolVersions(int oldest, int newest) {
     public static final int STATE_HASHES = 4;
     /** From this version on, nodes announce their addresses. */
     public static final int ANNOUNCEMENTS = 5;
-    /** From this version on, nodes report their zones. They also understand the two-zone rule for commits in the log and in snapshots. */
+    /**
+     * From this version on, nodes report their zones. They also understand log entries and snapshots that contain the
+     * two-zone rule for commits.
+     */
     public static final int ZONES = 6;
     /** From this version on, a leader recognizes witnesses, and follows the rules for changing a membership that has witnesses. */
     public static final int WITNESSES = 7;
@@ -57,7 +60,7 @@ public record ProtocolVersions(int oldest, int newest) {
         return membership.needsTwoZones() ? ZONES : FIRST;
     }
 
-    /** Returns the newest version that both support, or {@link #NONE}. */
+    /** Returns the newest version that is in both ranges, or {@link #NONE}. */
     public int highestCommon(final ProtocolVersions other) {
         final int highest = Math.min(newest, other.newest);
         return highest >= Math.max(oldest, other.oldest) ? highest : NONE;

@@ -4,8 +4,9 @@ import io.balsa.snapshot.SnapshotId;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives the decoded and checked messages about snapshots. The leader offers a snapshot. The follower requests its parts from any node
- * that has the file, and then tells the leader whether this succeeded (paper, section 7).
+ * Receives the decoded and checked messages about snapshots. The leader offers a snapshot. The follower requests the
+ * snapshot's parts from any node that has the file, and then tells the leader whether this succeeded (paper, section
+ * 7).
  *
  * <p>Threading: the transport's thread. Ownership: buffers are borrowed for the call. {@code from} is the node that sent the message.
  */

@@ -10,7 +10,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the messages about snapshots, whose heads have been checked, and passes them on if their values are valid.
+ * Decodes the messages about snapshots, and passes them on if their values are valid. The caller has already checked
+ * their heads.
  *
  * <p>Threading: the transport's thread. Allocates a {@link SnapshotId} per message. This is acceptable, because snapshots are not sent in
  * steady state.

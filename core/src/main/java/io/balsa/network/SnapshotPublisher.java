@@ -42,7 +42,10 @@ public final class SnapshotPublisher {
         return Math.addExact(PeerMessage.BLOCK_OFFSET + SnapshotPartEncoder.BLOCK_LENGTH, maxPartLength);
     }
 
-    /** Returns whether the peer is connected. If it is, a rejected message may be accepted later. Otherwise the transfer has failed. */
+    /**
+     * Returns whether the peer is connected. If it is, a rejected message may be accepted later. If it is not, the
+     * transfer has failed.
+     */
     public boolean isConnected(final int peerId) {
         return sender.version(peerId) != ProtocolVersions.NONE;
     }

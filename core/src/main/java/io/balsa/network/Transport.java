@@ -7,7 +7,8 @@ import org.agrona.DirectBuffer;
 /**
  * Sends complete messages between the members of a cluster. Messages to a peer arrive in order, and at most once.
  *
- * <p>An accepted message may still be lost if the connection breaks. It is never changed, and never reaches another member.
+ * <p>An accepted message may still be lost if the connection breaks. It is never changed, and never reaches the wrong
+ * member.
  *
  * <p>Threading: all calls come from one thread. Ownership: buffers given to {@code offer} are borrowed for the call. Bytes that cannot be
  * written immediately are copied.
@@ -23,20 +24,21 @@ public interface Transport extends AutoCloseable {
     boolean offer(int peerId, DirectBuffer message, int offset, int length, ByteBuffer body);
 
     /**
-     * Returns the protocol version that this node and a peer use. Both agree on it when the connection is opened.
+     * Returns the protocol version that this node and a peer use between them. Both agree on it when the connection is
+     * opened.
      *
      * @return {@link ProtocolVersions#NONE} if there is no connection
      */
     int version(int peerId);
 
-    /** Returns whether there is a connection to the peer whose handshake is complete. */
+    /** Returns whether this node is connected to the peer and the handshake is complete. */
     default boolean isConnected(final int peerId) {
         return version(peerId) != ProtocolVersions.NONE;
     }
 
     /**
-     * Replaces the nodes with which this node keeps connections. A connection stays open if only the address of its node changes. By default,
-     * a transport keeps the nodes with which it was opened.
+     * Replaces the list of nodes to which this node keeps connections. A connection stays open if only the address of
+     * its node changes. By default, a transport keeps the list that it was given when it was opened.
      *
      * @param peers may include this node. Connections to nodes that are not in this list are closed, and the handler is not notified
      */

@@ -14,8 +14,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Copies entries into the form that a witness stores. Membership changes stay as they are. So does the first entry of each term, because it
  * may contain the origin of the log. Every other entry becomes an empty entry of the type {@link EntryType#WITHHELD}.
  *
- * <p>The leader does this to save bandwidth. The witness converts the entries again, because the leader may not know yet that this node is
- * a witness.
+ * <p>The leader converts the entries before it sends them, to save bandwidth. The witness converts the entries again,
+ * because the leader may not know yet that the receiver is a witness.
  *
  * <p>Threading: one owner. Ownership: the result is valid until the next {@link #copy}. Allocates memory only for a result that is longer than
  * all earlier ones.

@@ -1,7 +1,7 @@
 package io.balsa.statemachine;
 
 /**
- * Describes an open client session, for tools.
+ * Describes an open client session, so that tools can show it.
  *
  * @param id index of the entry that opened the session
  * @param user owner of the session; empty if it has none

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The replicated service. The same commands in the same order must produce the same state and the same responses on every node.
  *
- * <p>Threading: the methods are never called at the same time. The apply thread calls all methods except {@link #loadSnapshot}. That method may
- * take long, so it runs on another thread. Each call sees the effects of all earlier calls. Ownership: buffers are borrowed until the method
- * returns.
+ * <p>Threading: the methods are never called at the same time. The apply thread calls all methods except
+ * {@link #loadSnapshot}. That method may take a long time, so it runs on another thread. Each call sees the effects of
+ * all earlier calls. Ownership: buffers are borrowed until the method returns.
  *
  * <p>Determinism: commands must not use random numbers, the order of identity hashes, or the clock of the machine. A
  * {@link TimedStateMachine} gets the time from the cluster. Errors: see each method.
@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  *       is changed. After the view is closed, the pages that only the view used are released. The cost depends on the number of changes
  *       during the snapshot. The key-value store in {@code io.balsa.kv} works this way.
  *   <li><b>Copy of the memory</b>: the view copies the whole state at once. This is simple, and fast enough for a state of a few megabytes.
- *   <li><b>Iterator at a version</b>: each item keeps the versions that a view may still need, and the view reads the versions at its
- *       index. This fits state machines that store versions anyway.
+ *   <li><b>Iterator at a version</b>: each item keeps the versions that a view may still need, and the view reads each
+ *       item as it was at the log index of the snapshot. This fits state machines that store versions anyway.
  * </ul>
  */
 public interface StateMachine extends AutoCloseable {
@@ -87,8 +87,8 @@ public interface StateMachine extends AutoCloseable {
      * <p>After a restart, the node loads its newest snapshot, if there is one, and applies all later commands again. So if the state is in a
      * database, the state machine must discard the data that was flushed before the restart.
      *
-     * @param appliedIndex index of the last applied entry. The next entry may cause timers to expire, and the batch may already include
-     *     some of these timers
+     * @param appliedIndex index of the last applied entry. The next entry may cause timers to expire, and some of these
+     *     timers may already have been handled in this batch
      */
     default void onBatchEnd(final long appliedIndex) {}
 
@@ -107,8 +107,9 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Executes a linearizable query. Must not change the state. If it throws an exception or {@link Error}, the client gets the message and the
-     * node continues. The node must not stop, because the client would then repeat the query on the other nodes, and stop them, too.
+     * Executes a linearizable query. Must not change the state. If it throws an exception or {@link Error}, the client
+     * gets the message and the node continues. If the node stopped, the client would repeat the query on the other
+     * nodes, and they would stop, too.
      */
     void query(DirectBuffer query, int offset, int length, ResponseWriter response);
 
@@ -127,8 +128,8 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Checks whether a client may administer the cluster: change its members or its leader, and copy the whole state with a snapshot.
-     * Implement this method if the state machine has users. By default, every client is allowed.
+     * Checks whether a client may administer the cluster: change the members or the leader, and copy the whole state
+     * with a snapshot. Implement this method if the state machine has users. By default, every client is allowed.
      *
      * <p>The node that gets the request calls this method, so the check uses the current state of that node. The method must not change the
      * state.
@@ -150,8 +151,9 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Returns a hash of the whole state, to compare replicas. It must be equal on all nodes that have applied the same commands. The method
-     * may take long. {@link StateHash} helps to compute it. The default of 0 means that the state cannot be compared.
+     * Returns a hash of the whole state, to compare replicas. It must be equal on all nodes that have applied the same
+     * commands. The method may take a long time. {@link StateHash} helps to compute it. The default of 0 means that the
+     * state cannot be compared.
      *
      * <p>If there is no {@link #quickHash}, the nodes of a running cluster call this method at the same indexes of the log. They report replicas
      * that differ. The longer the method takes, the less often the nodes call it. If the method is too slow, a node does not call it again until
@@ -180,8 +182,9 @@ public interface StateMachine extends AutoCloseable {
     }
 
     /**
-     * Returns a view of the current state, which another thread writes while this state machine continues. The default is null, which means
-     * that snapshots are not supported. The method should not take longer than a few commands. At most one view is open at a time.
+     * Returns a view of the current state, which another thread writes while this state machine continues. The default
+     * is null, which means that snapshots are not supported. The method should take no longer than it takes to apply a
+     * few commands. At most one view is open at a time.
      *
      * <p>If this method throws an exception, the node logs it, continues without this snapshot, and tries again later.
      */

@@ -125,7 +125,10 @@ public final class StateMemory implements AutoCloseable {
         return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     }
 
-    /** Returns how much memory is left below the limit, in bytes. The result is negative if committed commands needed more. */
+    /**
+     * Returns how much memory is left below the limit, in bytes. The result is negative if committed commands needed
+     * memory above the limit.
+     */
     public static long freeBytes() {
         return Limit.BYTES - Limit.DIRECT_BUFFERS.getMemoryUsed() - BEYOND.get();
     }
@@ -145,7 +148,7 @@ public final class StateMemory implements AutoCloseable {
         }
     }
 
-    /** The limit for memory outside the heap. It is computed at the first use, which is the start of a node. */
+    /** The limit for memory outside the heap. It is computed at its first use, when a node starts. */
     private static final class Limit {
         static final BufferPoolMXBean DIRECT_BUFFERS =
                 ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()

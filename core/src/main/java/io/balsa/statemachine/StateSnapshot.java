@@ -21,8 +21,8 @@ public interface StateSnapshot extends AutoCloseable {
     boolean write(SnapshotSink sink) throws IOException;
 
     /**
-     * Releases the state. Called once before the state machine is closed, even if not all bytes were written. The apply thread may reuse the
-     * released memory, so this method must synchronize with that thread.
+     * Releases this view of the state. Called once, even if not all bytes were written, and before the state machine is
+     * closed. The apply thread may reuse the released memory, so this method must synchronize with that thread.
      */
     @Override
     void close();

@@ -17,8 +17,9 @@ public interface TimedStateMachine extends StateMachine {
     }
 
     /**
-     * Returns the resolution of the clock in milliseconds, at least 1. The time of a command may be too early by this amount. With a higher
-     * value, the log contains fewer entries that set the clock. Timers still expire on time. The default is 1.
+     * Returns the resolution of the clock in milliseconds, at least 1. The time of a command may be behind the leader's
+     * clock by up to this amount. With a higher value, the log contains fewer entries that set the clock. Timers still
+     * expire on time. The default is 1.
      */
     default int timeStepMs() {
         return 1;

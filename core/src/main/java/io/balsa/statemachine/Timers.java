@@ -8,8 +8,8 @@ package io.balsa.statemachine;
  * follows the clock of the leader's machine. The machine's clock can be behind the clock of the cluster, for example after a change of leader.
  * The clock of the cluster then runs at 9/10 of the normal speed until both are equal.
  *
- * <p>Threading: the apply thread. The state machine may call the methods only while it handles a command, an expired timer, or the start or end
- * of a session. As an exception, a query may call {@link #timeMs}, {@link #count} and {@link #expiryMs}.
+ * <p>Threading: the apply thread. The state machine may call the methods only while it handles a command, an expired
+ * timer, or the start or end of a session. A query may only call {@link #timeMs}, {@link #count} and {@link #expiryMs}.
  */
 public interface Timers {
     /** Value of {@link #expiryMs} if there is no such timer. */
@@ -36,9 +36,9 @@ public interface Timers {
     long expiryMs(long timerId);
 
     /**
-     * During {@link TimedStateMachine#onTimer}, returns the term of the leader whose entry advanced the clock to the expiry of the timer.
-     * At all other times, it returns 0. Between two terms, the clock may jump: the cluster had no leader, or the clock of the new leader is
-     * ahead.
+     * During {@link TimedStateMachine#onTimer}, returns the term of the leader whose entry advanced the clock to the
+     * expiry of the timer. At all other times, it returns 0. Between two terms, the clock may jump forward, because the
+     * cluster had no leader for a while, or because the clock of the new leader is ahead.
      */
     long expiryTerm();
 

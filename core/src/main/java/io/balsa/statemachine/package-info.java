@@ -9,8 +9,8 @@
  *
  * <ul>
  *   <li>A {@link io.balsa.statemachine.TimedStateMachine} gets a time that is the same on all nodes, and {@link io.balsa.statemachine.Timers}.
- *   <li>A {@link io.balsa.statemachine.SessionStateMachine} learns which client sessions open and end, and can send them
- *       {@link io.balsa.statemachine.Events}.
+ *   <li>A {@link io.balsa.statemachine.SessionStateMachine} learns when client sessions open and end, and can send
+ *       their clients {@link io.balsa.statemachine.Events}.
  * </ul>
  *
  * <p>The internal package {@code io.balsa.apply} calls the state machine, and explains how these guarantees are kept.
@@ -20,10 +20,10 @@
  * <p>A node must apply each committed command. If it cannot, it stops, and stops again at the same command after a restart. All nodes apply
  * the same commands, so the whole cluster would stop.
  *
- * <p>So a state machine must report a lack of memory earlier. The leader calls {@code StateMachine.canTake} before it accepts a command. If
- * memory is short, the leader rejects commands that would make the state larger. Queries and deletions still work. A follower may have less
- * memory than its leader. {@code StateMemory} then allocates memory beyond the follower's limit, so that the follower can still apply the
- * command.
+ * <p>So a state machine must report a lack of memory earlier. The leader calls {@code StateMachine.canTake} before it
+ * accepts a command. If little memory is left, the leader rejects commands that would make the state larger. Queries
+ * and deletions still work. A follower may have less memory than its leader. {@code StateMemory} then allocates memory
+ * beyond the follower's limit, so that the follower can still apply the command.
  *
  * <h2>Buffers in snapshots</h2>
  *

@@ -82,8 +82,8 @@ final class InProcessLink implements ControlledMessageHandler {
         final int readCount = inbound.controlledRead(this, MESSAGE_LIMIT);
         workCount += readCount;
         if ((inbound.consumerPosition() & (inbound.capacity() - 1)) == 0) {
-            // A read stops at the end of the ring's memory, even if there are messages at its beginning. Without
-            // another read, the node would wait although it has work.
+            // A read stops at the end of the ring's memory, even if more messages follow at the start of that memory.
+            // Without another read, the node would wait although it has work.
             workCount += inbound.controlledRead(this, MESSAGE_LIMIT - readCount);
         }
         return workCount;

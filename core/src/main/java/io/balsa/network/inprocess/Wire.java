@@ -22,7 +22,7 @@ final class Wire {
     private final OneToOneRingBuffer fromLow;
     private final OneToOneRingBuffer fromHigh;
 
-    /** Wakes the node at each end; null if that node has not joined. */
+    /** For each end of the wire, a function that wakes the node there; null if that node has not joined. */
     private volatile @Nullable Runnable lowWakeup;
 
     private volatile @Nullable Runnable highWakeup;
@@ -54,7 +54,7 @@ final class Wire {
         return session;
     }
 
-    /** Wakes a node, if it has joined, because it has work. */
+    /** Wakes a node because there is work for it. Does nothing if the node has not joined. */
     void wake(final int nodeId) {
         final Runnable wakeup = nodeId == lowId ? lowWakeup : highWakeup;
         if (wakeup != null) {

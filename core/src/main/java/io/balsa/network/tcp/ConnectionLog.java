@@ -6,8 +6,9 @@ import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Logs the connections with one member. If connections repeatedly end for the same reason, only the first two losses are logged. Two
- * incompatible nodes try several times per second, and their log messages could fill the disk.
+ * Logs the connections with one member. If connections repeatedly end for the same reason, only the first two
+ * disconnects are logged. Two incompatible nodes try to connect several times per second, and their log messages could
+ * fill the disk.
  *
  * <p>Threading: the transport's thread.
  */
@@ -18,7 +19,7 @@ final class ConnectionLog {
 
     private final int peerId;
     private String lastReason = "";
-    /** Number of consecutive losses with the same reason, since the last stable connection. */
+    /** Number of consecutive disconnects that had the same reason, counted from the last stable connection. */
     private int sameLosses;
 
     private boolean isSteady;

@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the messages about a connection: Hello, Welcome, Refused, Introduction and KeepAlive.
+ * Encodes the messages that open and maintain a connection: Hello, Welcome, Refused, Introduction and KeepAlive.
  *
  * <pre>
  *   node 3 (connects)                          node 1
@@ -35,9 +35,9 @@ final class Handshake {
     static final int MAX_REASON_LENGTH = 512;
     /** Length of a Hello in bytes. */
     static final int HELLO_LENGTH = PeerMessage.BLOCK_OFFSET + HelloEncoder.BLOCK_LENGTH;
-    /** Length of an Introduction in bytes, which is the longest message that starts a connection. */
+    /** Length of an Introduction in bytes. This is the longest message that can start a connection. */
     static final int INTRODUCTION_LENGTH = PeerMessage.BLOCK_OFFSET + IntroductionEncoder.BLOCK_LENGTH;
-    /** Length of the longest handshake message in bytes, which is a Refused. */
+    /** Length in bytes of the longest handshake message, which is a Refused. */
     static final int MAX_LENGTH = PeerMessage.BLOCK_OFFSET
             + RefusedEncoder.BLOCK_LENGTH
             + RefusedEncoder.reasonHeaderLength()
@@ -123,7 +123,7 @@ final class Handshake {
         return seal(refused.encodedLength());
     }
 
-    /** Returns a keep-alive with the version of the connection. */
+    /** Returns a keep-alive in the protocol version of the connection. */
     ByteBuffer keepAlive(final int version) {
         keepAlive.wrapAndApplyHeader(message, PeerMessage.HEADER_OFFSET, header);
         header.version(version);

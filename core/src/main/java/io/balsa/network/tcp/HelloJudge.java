@@ -27,11 +27,13 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which connections are accepted. The other node must be a member of the same cluster, and must have a higher id. It must support a
- * common protocol version, and must name this node as its target. If a member already has a connection, the newer one is accepted.
+ * Decides which connections are accepted. The other node must be a member of the same cluster, and must have a higher
+ * id. It must support a common protocol version, and must name this node as its target. If a member is already
+ * connected, only a newer connection from it is accepted.
  *
- * <p>The newer connection replaces the older one, which may be dead: the other node may have restarted without this node noticing. An older
- * connection must not replace a newer one. Otherwise a delayed Hello would break the connection that replaced it.
+ * <p>The newer connection replaces the older one, which may be dead: the other node may have restarted without this
+ * node noticing. An older connection must not replace a newer one. Otherwise the delayed Hello of an old connection
+ * would break the current connection.
  *
  * <p>An Introduction is a message with the sender's own address. Any node of the cluster may send one, even if this node does not know the
  * sender yet. The Introduction is ignored while the sender has a connection. So a copy of a running node cannot use an Introduction to
@@ -206,7 +208,7 @@ final class HelloJudge {
         }
     }
 
-    /** Writes the first bytes to a connection. Its socket always has space for them. */
+    /** Writes the first bytes to a connection. The socket of a new connection always has space for them. */
     private static void write(final SocketChannel channel, final ByteBuffer message) throws IOException {
         channel.write(message);
         if (message.hasRemaining()) {

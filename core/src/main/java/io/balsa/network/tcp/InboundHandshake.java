@@ -73,8 +73,8 @@ final class InboundHandshake implements Consumer<SelectionKey> {
     }
 
     /**
-     * Counts an invalid handshake. A connection that ends without any byte is not counted. It may be a health check, or a member that
-     * stopped.
+     * Counts an invalid handshake. A connection that ends without any byte is not counted. It may come from a health
+     * check, or from a member that has stopped.
      */
     private void countBad() {
         if (!hello.isEmpty()) {

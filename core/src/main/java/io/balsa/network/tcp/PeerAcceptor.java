@@ -19,15 +19,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts connections from members. Only a fixed number of connections can be in their handshake at the same time. Further connections wait
- * in the operating system's backlog. Handshakes have a time limit, so these connections are accepted later.
+ * Accepts connections from members. Only a fixed number of connections can be in their handshake at the same time.
+ * Further connections wait in the operating system's backlog. Each handshake has a time limit, so the waiting
+ * connections get their turn.
  *
  * <p>While connections wait in the backlog, the time limit for the first message is much shorter. This does not affect a member, because it
  * sends that message at once. Without the short limit, a port scanner could keep a member in the backlog until the member gives up.
  *
- * <p>A connection that has started a TLS handshake keeps the full time limit, because a distant member needs that time. At most half of the
- * handshake slots get this exception. Otherwise, connections that stall after their first TLS message could block all members. Many stalled
- * connections still delay a distant member, until it gets a slot with the full time limit.
+ * <p>A connection that has started a TLS handshake keeps the full time limit, because a distant member needs that time.
+ * At most half of the handshake slots may keep the full limit. Otherwise, connections that stall after their first TLS
+ * message could block all members. Many stalled connections still delay a distant member, until it gets a slot with the
+ * full time limit.
  *
  * <p>Threading: the transport's thread.
  */
@@ -105,8 +107,8 @@ final class PeerAcceptor implements Consumer<SelectionKey> {
     }
 
     /**
-     * Returns whether an address belongs to this machine. The exception from bind does not tell this: the JVM throws the same type for a
-     * port that is in use. The text of the exception depends on the system's language.
+     * Returns whether an address belongs to this machine. The exception from bind does not show this. The JVM throws
+     * the same type for a port that is in use, and the text depends on the system's language.
      */
     private static boolean hasAddress(final SelectorProvider provider, final InetAddress address) {
         try (ServerSocketChannel anyPort = provider.openServerSocketChannel()) {

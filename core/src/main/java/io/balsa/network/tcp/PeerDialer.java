@@ -42,8 +42,9 @@ import org.jspecify.annotations.Nullable;
 final class PeerDialer implements Consumer<SelectionKey> {
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
     /**
-     * Longest wait for the first answer of the peer's machine. The operating system repeats the connection request after one second, and
-     * then at growing intervals. So after a network failure, a new attempt succeeds sooner than the old one would.
+     * Longest wait for the first answer of the peer's machine. The operating system repeats an unanswered connection
+     * request after one second, and then at growing intervals. So after a network failure, a new attempt succeeds
+     * sooner than the old one would.
      */
     private static final long FIRST_ANSWER_NS = 2_000_000_000L;
     /**
@@ -90,8 +91,8 @@ final class PeerDialer implements Consumer<SelectionKey> {
 
     private @Nullable SocketChannel channel;
     /**
-     * The last failure of a Hello and of an Introduction. Keeping both avoids logging a repeated failure again when the two kinds
-     * alternate.
+     * The last failure of a Hello, and the last failure of an Introduction. Keeping both avoids logging a repeated
+     * failure again when the two kinds alternate.
      */
     private String helloFailure = "";
 
@@ -318,7 +319,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
         link.open(current, key, welcome.version(), welcome.incarnation(), attempt);
     }
 
-    /** Returns the text of a refusal without control characters, because it comes from another machine. */
+    /** Returns the text of a refusal. Control characters are replaced, because the text comes from another machine. */
     private String refusalText() {
         refused.wrap(answer.buffer(), PeerMessage.BLOCK_OFFSET, RefusedDecoder.BLOCK_LENGTH, answer.version());
         final int textOffset =

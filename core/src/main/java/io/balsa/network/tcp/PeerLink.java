@@ -22,12 +22,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends messages to one member, receives its messages, and detects dead connections. The link continues to exist if the connection changes.
  *
- * <p>A message is written immediately if the queue is empty. Bytes that the socket does not accept are copied to the queue, and written
- * when the socket is writable again. If the connection breaks, the queue is cleared. These messages are lost, so the next connection never
- * starts in the middle of a message.
+ * <p>A message is written immediately if the queue is empty. Bytes that the socket does not accept are copied to the
+ * queue, and written when the socket is writable again. If the connection breaks, the queue is cleared. The queued
+ * messages are lost, but the next connection never starts in the middle of a message.
  *
- * <p>If the connection breaks while a message is offered, it is closed immediately. But the handler is notified only later, in
- * {@link #accept} or {@link #doWork}. The reason is that the core calls {@code offer}, and must not be called back during that call.
+ * <p>If the connection breaks while a message is offered, the connection is closed immediately. But the handler is
+ * notified only later, in {@link #accept} or {@link #doWork}. The reason is that the core calls {@code offer}, and must
+ * not be called back during that call.
  *
  * <p>Threading: the transport's thread. Ownership: see {@link io.balsa.network.Transport} and {@link io.balsa.network.FrameHandler}.
  * Allocates nothing while the connection is open.
@@ -158,7 +159,10 @@ final class PeerLink implements Consumer<SelectionKey> {
         return true;
     }
 
-    /** Makes space for a message that is longer than the queue. This is possible only if the queue is empty. */
+    /**
+     * Enlarges the queue for a message that is longer than the queue's capacity. This is possible only if the queue is
+     * empty.
+     */
     private boolean makeRoom(final int length) {
         if (length <= queue.capacity() || !queue.isEmpty()) {
             return false;
@@ -233,7 +237,10 @@ final class PeerLink implements Consumer<SelectionKey> {
         }
     }
 
-    /** Writes the queue and a body. The rest of the body is added to the queue. Returns false if the connection broke. */
+    /**
+     * Writes the queued bytes and then a body. Any part of the body that the socket does not accept is added to the
+     * queue. Returns false if the connection broke.
+     */
     private boolean write(final SocketChannel current, final ByteBuffer body) {
         final int pendingLength = queue.length() + body.remaining();
         final int writtenLength;

@@ -18,8 +18,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   +--------+---------+---------+---------------+-------------+
  * </pre>
  *
- * <p>After the complete messages are removed, the remaining part is moved to the front. If the buffer is too small for the rest of the
- * message, it grows, up to the length of the longest message. The length field of a message is checked before it is used.
+ * <p>After the complete messages are removed, the remaining bytes are moved to the front. If the buffer is too small
+ * for the rest of the message, it grows, up to the length of the longest message. The length field of a message is
+ * checked before it is used.
  *
  * <p>Threading: one thread. Ownership: messages are borrowed until the next call of {@link #compact} or {@link #readFrom}.
  */

@@ -104,7 +104,7 @@ final class SendQueue {
     }
 
     /**
-     * Writes the queue, followed by a body, with one call. The channel may accept only a part.
+     * Writes the queued bytes, followed by a body, with one call. The channel may accept only a part.
      *
      * @param body its position moves past the written bytes
      * @return the number of written bytes, from the queue and the body

@@ -3,8 +3,8 @@ package io.balsa.network.tcp;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The sizes and times of a {@link TcpTransport}. Create the settings with {@link #forMessagesUpTo}. The {@code with} methods return copies
- * with other values.
+ * The buffer sizes and timeouts of a {@link TcpTransport}. Create the settings with {@link #forMessagesUpTo}. The
+ * {@code with} methods return copies with other values.
  *
  * @param maxMessageLength length of the longest message in bytes, sent or received; must be equal on every node. If a peer starts to send a
  *     longer message, its connection is closed
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * @param handshakeTimeoutNs longest time from the start of a connection to the end of its handshake, which takes three round trips with TLS
  * @param reconnectMinNs shortest pause before the next attempt to connect; it doubles with each failure
  * @param reconnectMaxNs longest pause
- * @param keepAliveNs after this time without a sent message, a keep-alive is sent
+ * @param keepAliveNs a keep-alive is sent if no message was sent for this time
  * @param silenceTimeoutNs a connection is closed if nothing is received for this time; must be more than {@code keepAliveNs}
  */
 public record TcpSettings(
@@ -145,7 +145,9 @@ public record TcpSettings(
                 silenceTimeoutNs);
     }
 
-    /** Returns a copy with other times for the detection of dead connections. */
+    /**
+     * Returns a copy with another keep-alive interval and silence timeout, which are used to detect dead connections.
+     */
     public TcpSettings withLiveness(final long newKeepAliveNs, final long newSilenceTimeoutNs) {
         return new TcpSettings(
                 maxMessageLength,

@@ -23,9 +23,10 @@ import org.agrona.collections.Int2ObjectHashMap;
 /**
  * Sends messages between members over TCP.
  *
- * <p>Two members share one connection for both directions. The member with the higher id opens it. A single connection has two advantages.
- * Answers also carry TCP's acknowledgements. And a node notices a dead connection even if only one direction has failed. Because it is
- * always the same side that connects, the members never open two connections at the same time.
+ * <p>Two members share one connection for both directions. The member with the higher id opens it. A single connection
+ * has two advantages. TCP's acknowledgements travel in the same packets as the answers. And a node notices a dead
+ * connection even if only one direction has failed. Because it is always the same side that connects, the members never
+ * open two connections at the same time.
  *
  * <p>All sockets are registered with the selector that is given to the constructor. Each key has a {@code Consumer<SelectionKey>} as its
  * attachment. For each ready key, the owner of the selector must call this attachment. It must also call {@link #doWork} once per
@@ -40,7 +41,10 @@ public final class TcpTransport implements Transport {
     private static final int ATTEMPT_BITS = 20;
 
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
-    /** Time until the next attempt, if there was no memory for a new peer. Each failed allocation blocks the thread for half a second. */
+    /**
+     * Pause after a failed allocation of a new peer's buffers, before the next attempt. Each failed allocation blocks
+     * the thread for half a second.
+     */
     private static final long MEMORY_RETRY_NS = TimeUnit.SECONDS.toNanos(30);
 
     private record Peer(PeerLink link, PeerDialer dialer) {
@@ -84,8 +88,8 @@ public final class TcpTransport implements Transport {
             final TcpSettings settings,
             final NetworkCounters counters) {
         handshake = new Handshake(identity, versions);
-        // The numbers of connection attempts begin with the start time, so they are higher after a restart. If the
-        // clock was set back, an old connection on the other side blocks new ones. This lasts until the other side
+        // The high bits of an attempt number are the node's start time, so the numbers are higher after a restart. If
+        // the clock was set back, an old connection on the other side blocks new ones. This lasts until the other side
         // notices that the old connection is silent.
         final long firstAttempt = startMs << ATTEMPT_BITS;
         newPeer = address -> {
@@ -147,8 +151,8 @@ public final class TcpTransport implements Transport {
     }
 
     /**
-     * Adds a new peer if there is memory for its buffers. Otherwise the node continues without it. The node must not stop: all members add
-     * the peer at the same time, so all could stop together.
+     * Adds a new peer if there is memory for its buffers. Otherwise the node continues without that peer. The node must
+     * not stop: all members add the peer at the same time, so all could stop together.
      */
     private void tryAddWaiting(final long nowNs) {
         try {
