@@ -30,6 +30,15 @@ final class ContentHashTest {
         assertThat(hash("other-next", 0, 1)).isNotEqualTo(hash);
     }
 
+    /** An answer omits a field that is 0, and etcd always sends a hash. */
+    @Test
+    void shouldNotBeZeroWhenTheStoreIsEmpty() {
+        try (GatewayNode node = GatewayNode.start(folder);
+                ApiClient client = new ApiClient(node.port())) {
+            assertThat(hashOf(client)).isNotZero();
+        }
+    }
+
     /** Returns the hash of a new store with two records: a long value that ends with a byte, and a value of one byte. */
     private int hash(final String name, final int lastByte, final int nextValue) {
         final byte[] half = new byte[1_000_000];
@@ -44,9 +53,13 @@ final class ContentHashTest {
             half[half.length - 1] = (byte) lastByte;
             store.append(KEY, half);
             store.put(NEXT_KEY, new byte[] {(byte) nextValue});
-            return client.answers(MaintenanceGrpc.getHashKVMethod(), HashKVRequest.getDefaultInstance(), 60_000)
-                    .next()
-                    .getHash();
+            return hashOf(client);
         }
+    }
+
+    private static int hashOf(final ApiClient client) {
+        return client.answers(MaintenanceGrpc.getHashKVMethod(), HashKVRequest.getDefaultInstance(), 60_000)
+                .next()
+                .getHash();
     }
 }
