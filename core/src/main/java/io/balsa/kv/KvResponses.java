@@ -69,7 +69,7 @@ public final class KvResponses {
                         "a transaction cannot delete more than " + KvDelete.MAX_KEYS
                                 + " keys; nothing was changed: delete them in several transactions";
                     case ALARM ->
-                        "a client has raised an alarm, so the store accepts no puts and no new leases; to end it, run:"
+                        "a client has raised an alarm, so the store accepts no puts and no new leases; to end the alarm, run:"
                                 + " etcdctl alarm disarm";
                     default -> "the store rejected the request: status=" + status;
                 };

@@ -161,7 +161,8 @@ public final class BackupProgram {
                             paramLabel = "INDEX",
                             defaultValue = "" + Long.MAX_VALUE,
                             showDefaultValue = CommandLine.Help.Visibility.NEVER,
-                            description = "Leave out later log entries. scripts/log dump shows them; default: all.")
+                            description =
+                                    "Leave out log entries after this index. scripts/log dump shows them; default: all.")
                     final long lastIndex,
             @Option(
                             names = "--limit",

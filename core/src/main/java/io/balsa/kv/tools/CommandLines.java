@@ -197,7 +197,7 @@ final class CommandLines {
 
     private static String insteadOfAddresses(final CommandSpec command) {
         if (command.findOption("--until") != null) {
-            return "; for a moment, write --until or --until-index";
+            return "; to choose a point in time, write --until or --until-index";
         }
         return command.findOption("--dir") == null
                 ? ", because it reads files: run it where they are"

@@ -308,7 +308,7 @@ final class JoinCommand implements Callable<Integer> {
      */
     static void requireOwnAddress(final Member node, final List<String> members) {
         if (members.contains(node.clientAddress())) {
-            throw new IllegalArgumentException("a member has this address: advertise=" + node.address()
+            throw new IllegalArgumentException("another member already has this address: advertise=" + node.address()
                     + "; name the address of this machine, or remove that member first");
         }
         if (OwnHost.isLoopbackEverywhere(node.clientAddress())

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         name = "lock",
         description =
                 "Acquire a lock, and run a program while holding it. The exit code is that of the program. The"
-                        + " variable BALSA_TOKEN is higher for each later holder, and BALSA_LOCK is its key. If the lock is lost, or if this command is stopped, the program gets SIGTERM.")
+                        + " variable BALSA_TOKEN is higher for each later holder, and BALSA_LOCK is the holder's key. If the lock is lost, or if this command is stopped, the program gets SIGTERM.")
 final class LockCommand implements Callable<Integer> {
     private static final long LOOK_MS = 50;
 

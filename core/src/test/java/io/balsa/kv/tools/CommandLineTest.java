@@ -242,7 +242,8 @@ class CommandLineTest {
         assertThat(errors.toString().lines())
                 .satisfiesExactly(
                         who -> assertThat(who).contains("it reads files: run it where they are"),
-                        recover -> assertThat(recover).contains("for a moment, write --until or --until-index"));
+                        recover -> assertThat(recover)
+                                .contains("to choose a point in time, write --until or --until-index"));
     }
 
     @Test

@@ -168,7 +168,7 @@ class JoinCommandTest {
     @Test
     void shouldRejectTheAddressOfAMember() {
         assertThatThrownBy(() -> JoinCommand.requireOwnAddress(new Member(4, "10.0.0.2", 7400, 7401), MEMBERS))
-                .hasMessageStartingWith("a member has this address: advertise=10.0.0.2:7400:7401");
+                .hasMessageStartingWith("another member already has this address: advertise=10.0.0.2:7400:7401");
         assertThatCode(() -> JoinCommand.requireOwnAddress(new Member(4, "10.0.0.2", 7402, 7403), MEMBERS))
                 .doesNotThrowAnyException();
     }
