@@ -416,8 +416,8 @@ final class MemberConnection implements AutoCloseable {
     }
 
     /**
-     * Handles a rejection. Throws an exception if the cluster, the version or the port is wrong and the client has
-     * never found a leader. In all other cases, the client just tries another node.
+     * Handles a rejection. Throws an exception if the cluster, the version or the port is wrong while this connection is
+     * looking for its first leader. In all other cases, the client just tries another node.
      */
     private void onRefused(final boolean isMismatch, final String text) {
         fail("refused: " + text, nowNs);

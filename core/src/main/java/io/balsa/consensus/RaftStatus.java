@@ -164,7 +164,7 @@ public final class RaftStatus {
         return roles.isLeader() && roles.leader().hasForfeitedLease();
     }
 
-    /** Returns whether a commit needs copies of the entry in two zones. This rule is called "group commit" here. */
+    /** Returns whether "group commit" is turned on. Here, this means the rule that a commit needs copies of the entry in two zones. */
     public boolean groupCommit() {
         return tracker.groupCommit();
     }

@@ -251,8 +251,8 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Returns whether the log still contains the recovered entries. Returns false if a snapshot has replaced the log after the
-     * recovery.
+     * Returns whether the log still contains the recovered entries. Returns false if a snapshot has replaced the log after these
+     * entries were read from disk.
      */
     private boolean holdsRecoveredEntries() {
         return log.lastIndex() > log.baseIndex();

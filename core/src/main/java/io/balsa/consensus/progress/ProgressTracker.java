@@ -89,7 +89,7 @@ public final class ProgressTracker {
         groupCommit = on;
     }
 
-    /** Returns whether a commit needs voters in two zones. */
+    /** Returns whether the commit rule for zones is turned on. {@code ZoneQuorum} describes the rule and when it is not checked. */
     public boolean groupCommit() {
         return groupCommit;
     }
@@ -160,7 +160,7 @@ public final class ProgressTracker {
         }
     }
 
-    /** Returns the highest index that is durable on a quorum. If commits need two zones, the index is also durable in two zones. */
+    /** Returns the highest index that is durable on a quorum. With {@code groupCommit}, it must also satisfy {@code ZoneQuorum}. */
     public long committedIndex() {
         for (int slot = 0; slot < valueBySlot.length; slot++) {
             valueBySlot[slot] = progressBySlot[slot].matchIndex();

@@ -8,8 +8,8 @@ import io.balsa.consensus.membership.Membership;
  *
  * <p>Voters without a zone do not count. Witnesses do not count either, because they store no payloads. The voters of one half of the
  * membership may be in fewer than two zones. The condition could then never be met, so it is not checked for that half. The exception is a
- * membership that {@linkplain Membership#needsTwoZones needs two zones}: the leader then commits nothing. So with such a membership, a
- * committed entry is always in two zones, even if the leader does not know the zones of disconnected members.
+ * membership that {@linkplain Membership#needsTwoZones needs two zones}: the leader then commits nothing. So with such a membership,
+ * each entry that is committed under this rule is in two zones, even if the leader does not know the zones of disconnected members.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */
@@ -33,7 +33,7 @@ public final class ZoneQuorum {
 
     /**
      * Returns the highest index that is stored in two zones. To compute it, the method finds the zone with the highest index, and takes the
-     * highest index among the other zones.
+     * highest index among the other zones. Returns {@code withOneZone} if the voters are in fewer than two zones.
      */
     private static long half(
             final long voters, final long[] matchBySlot, final int[] zoneBySlot, final long withOneZone) {

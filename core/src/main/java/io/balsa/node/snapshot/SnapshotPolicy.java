@@ -5,7 +5,8 @@ package io.balsa.node.snapshot;
  *
  * @param nodeId id of this node
  * @param everyEntries number of applied entries between two snapshots; 0 for snapshots only on request
- * @param mostLogBytes length of the log, in bytes, at which a snapshot is taken even if {@code everyEntries} is not reached
+ * @param mostLogBytes length of the log, in bytes, at which a snapshot is taken even if {@code everyEntries} is not reached. Each
+ *     member uses a limit between half of this value and the full value, or the length of its last snapshot if that is larger
  * @param tailEntries number of entries before the oldest snapshot that the log keeps for followers
  * @param segmentBytes length of a log segment in bytes
  * @param leastRoomBytes a log that cannot grow counts as full if it has less room than this, in bytes

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotSpace implements Agent {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     /**
-     * Between two snapshots, the log must grow by at least the length of the last snapshot divided by this number. Without this minimum,
-     * a node with a nearly full disk would write snapshots all the time.
+     * Low disk space triggers a snapshot only after the log has grown by the length of the last snapshot divided by this number.
+     * Without this minimum, a node with a nearly full disk would write snapshots all the time.
      */
     private static final int LEAST_PART = 4;
     /**
