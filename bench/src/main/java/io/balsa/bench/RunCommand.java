@@ -151,7 +151,7 @@ final class RunCommand implements Callable<Integer> {
         try {
             return ComparisonOutcome.worse(measured, baselineRun.call());
         } catch (final IOException e) {
-            // The run itself is complete. Do not throw, so that the exit code still reports the result of the run.
+            // The run itself is complete. Do not throw, so that the exit code can still report a regression.
             System.err.println("cannot compare with or save a baseline: " + Main.reason(e));
             return ComparisonOutcome.worse(measured, Main.EXIT_INVALID);
         }

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ApiServer implements AutoCloseable {
     /**
-     * A gRPC message may exceed the limit for requests by this many bytes, as in etcd. The exact limit is checked after the message is
-     * decoded.
+     * A gRPC message may exceed the limit for requests by this many bytes, as in etcd. The node later checks the length of the command
+     * that the request becomes.
      */
     private static final int OVERHEAD_BYTES = 512 * 1024;
 

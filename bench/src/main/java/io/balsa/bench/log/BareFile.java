@@ -13,8 +13,8 @@ import java.nio.file.StandardOpenOption;
 final class BareFile implements AutoCloseable {
     private static final int FILE_BYTES = LogConfig.DEFAULT_SEGMENT_BYTES;
     /**
-     * The file is filled with zeros in blocks of this size, like the log's own files. The size matters, because the kernel caches a file in
-     * the units in which it was written.
+     * The file is first filled in blocks of this size, like the log's own files. The size matters, because the kernel caches a file in the
+     * units in which it was written.
      */
     private static final int LAYING_BYTES = 16 * 1024;
 

@@ -26,7 +26,10 @@ record TrialLoad(int outstanding, double warmupSeconds, double closedSeconds, do
     private static final double SHORTEST = 3.5;
     private static final double LONGEST = 36;
 
-    /** Returns the load of a trial. Its length is chosen so that about {@code TRIALS} trials fit into a search of the given duration. */
+    /**
+     * Returns the load of a trial. Its length is chosen so that about {@code TRIALS} trials fit into a search of the given duration. But
+     * the length is always between {@code SHORTEST} and {@code LONGEST} seconds.
+     */
     static TrialLoad of(final double minutes, final int outstanding) {
         final double seconds =
                 Math.max(SHORTEST, Math.min(LONGEST, 60 * minutes / TRIALS - ClusterArena.OVERHEAD_SECONDS));

@@ -54,7 +54,10 @@ public final class ForkRunner {
         this(ownJar, scratch, MORE_PATIENCE);
     }
 
-    /** Creates a runner. A fork is considered stuck if it runs longer than ten times its planned duration, plus {@code morePatience}. */
+    /**
+     * Creates a runner. Once a fork has started, it is considered stuck if the runner must wait for it longer than ten times its planned
+     * duration, plus {@code morePatience}.
+     */
     public ForkRunner(final Path ownJar, final Path scratch, final Duration morePatience) {
         this.scratch = scratch;
         this.morePatience = morePatience;

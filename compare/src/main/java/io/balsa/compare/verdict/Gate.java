@@ -13,7 +13,7 @@ import java.util.Locale;
  * The limit does not depend on the number of benchmarks, nor on correlations between them.
  *
  * <p>The verdict "not slower by more than the margin" needs no adjustment. A comparison passes only if every benchmark is proven not to be
- * slower.
+ * slower by more than the margin.
  */
 public final class Gate {
     private Gate() {}

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param standing the overall result
  * @param answer the answer to the question "Is arm B slower than arm A?", worded as the start of a sentence
  * @param counts number of verdicts by outcome, in words
- * @param worst a description of the benchmark with the worst verdict
+ * @param worst a description of the benchmark with the worst verdict; for an invalid comparison, its first problem. May be empty
  * @param next what the user should do, one step per line; never empty
  */
 public record Summary(Standing standing, String answer, String counts, String worst, List<String> next) {
