@@ -282,7 +282,8 @@ final class LogManifest implements AutoCloseable {
      * @param term term of that entry
      */
     synchronized void compacted(final long segment, final long index, final long term) throws IOException {
-        if (segment > firstSegment) {
+        // Repeat a write that did not end. Do not undo a later reset, even if that reset is not stored.
+        if (segment > storedFirstSegment && segment >= firstSegment) {
             firstSegment = segment;
             baseIndex = index;
             baseTerm = term;

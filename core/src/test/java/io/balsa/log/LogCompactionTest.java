@@ -55,6 +55,27 @@ class LogCompactionTest {
         }
     }
 
+    @Test
+    void shouldCompleteACompactionAtCloseWhenAnUncheckedErrorInterruptedIt() {
+        try (SegmentedLog log = newLog(disk)) {
+            append(log, 50, 1, 1000);
+            log.force();
+            prepareAll(log);
+            log.compactPrefix(23);
+            disk.failWriteTo(LogManifest.FILE_NAME);
+            disk.whenRefusing((fault, path) -> {
+                throw new IllegalStateException("interrupted");
+            });
+            assertThatThrownBy(() -> prepareAll(log)).hasMessage("interrupted");
+            disk.failWriteTo(null);
+        }
+
+        try (SegmentedLog found = open(disk.afterPowerCut(Survival.ALL, new Random(1)))) {
+            assertThat(found.firstIndex()).isEqualTo(23);
+            assertThat(read(found)).hasSize(28);
+        }
+    }
+
     /** The segment thread may do a step before it learns that the log has failed. */
     @Test
     void shouldKeepCompactedFilesWhenAResetCannotBeStored() {
