@@ -51,7 +51,7 @@ final class AaCommand implements Callable<Integer> {
     /** The artificial slowdown, as a fraction, of the additional build that {@code --record} measures. */
     private static final double HANDICAP = 0.10;
 
-    @Option(names = "--record", description = "Also run a build that is 10%% slower. This takes an hour.")
+    @Option(names = "--record", description = "Also run a build that is a tenth slower. This takes an hour.")
     private boolean record;
 
     @Option(
