@@ -142,7 +142,7 @@ final class TimerBuckets {
         return copy;
     }
 
-    /** Returns a hash of all timers. It is a sum, so it does not depend on their places. */
+    /** Returns a hash of all timers. It is the sum of their hashes, so it does not depend on where each timer is stored. */
     long hash() {
         long sum = 0;
         for (int chunk = 0; chunk < chunkCount; chunk++) {

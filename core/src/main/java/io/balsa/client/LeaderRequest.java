@@ -118,7 +118,7 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
             throw failure();
         }
         if (Thread.currentThread().isInterrupted()) {
-            // A selector does not wait while its thread is interrupted.
+            // Stop here. A selector does not wait on an interrupted thread, so further polls would spin.
             throw interrupted();
         }
         leader.poll(nowNs);

@@ -54,7 +54,7 @@ public final class EntryFrame {
     public static final int INVALID = -1;
 
     private static final int SEAL_LENGTH = Integer.BYTES;
-    /** The seal of an empty frame: four bytes whose own CRC32C is zero. */
+    /** The four bytes whose CRC32C is zero. A seal is the CRC32C of the bytes before it, XOR this value. */
     private static final int EMPTY_SEAL = 0x9BE0_9BAB;
 
     private EntryFrame() {}

@@ -44,7 +44,7 @@ final class LeaderReads {
         peers.clear();
     }
 
-    /** Turns the use of a lease on or off. Answers to earlier rounds never count for a new lease. */
+    /** Turns the use of a lease on or off. After the lease was turned off, only rounds that start later can give a new lease. */
     void wantLease(final boolean isWanted) {
         if (isLeaseWanted && !isWanted) {
             rounds.forgetTimes();
@@ -89,7 +89,7 @@ final class LeaderReads {
         return peers.hasUnconfirmedRound() && peers.drain(output, state.term(), confirmed, tracker, ownSlot);
     }
 
-    /** @return the number of a read, which is confirmed immediately if the lease is valid */
+    /** Adds a local read and returns its id. If the lease is valid, the read is confirmed immediately. */
     long addLeaseRead(final boolean leaseHolds) {
         final long readId = own.add();
         if (leaseHolds) {

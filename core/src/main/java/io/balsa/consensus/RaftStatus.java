@@ -149,8 +149,8 @@ public final class RaftStatus {
     }
 
     /**
-     * Returns whether this node is the leader and its lease allows reads at this time. The time comes from the clock of
-     * {@link Raft#onClock}.
+     * Returns whether this node is the leader and its lease allows reads at {@code nowNs}. That time must come from the same clock as the
+     * times that are passed to {@link Raft#onClock}.
      */
     public boolean holdsLease(final long nowNs) {
         return roles.isLeader() && roles.leader().holdsLease(nowNs);

@@ -93,8 +93,8 @@ final class ChannelFile implements DiskFile {
         final long end = position + length;
         synchronized (zeroes) {
             for (long to = position; to < end; to += zeroes.limit()) {
-                // Write whole pages, except at the two ends of the range. For a partial page, the system would first
-                // read the rest of the page, and the page may be unreadable.
+                // Write whole pages, except at the two ends of the range. To write part of a page, the kernel first
+                // reads that page from the disk, which fails if the disk is damaged there.
                 zeroes.position(0).limit((int) Math.min(ZEROES_PER_WRITE - to % ZEROES_PER_WRITE, end - to));
                 write(to, zeroes);
             }

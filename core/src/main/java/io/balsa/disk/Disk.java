@@ -103,8 +103,8 @@ public interface Disk {
     }
 
     /**
-     * Returns a function that says how many existing bytes in this directory can still be overwritten. It returns {@link Long#MAX_VALUE} if
-     * the file system needs no free space for overwriting.
+     * Returns a function that reports the free bytes that are available for overwriting files in this directory. A copy-on-write file
+     * system needs free space even to overwrite existing bytes. On other file systems, the function returns {@link Long#MAX_VALUE}.
      */
     default LongSupplier roomToOverwrite(final Path directory) throws IOException {
         return () -> Long.MAX_VALUE;

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Inspects the log in a data directory and reports its state, including damage. It changes nothing and takes no lock.
  *
- * <p>If the node is running, the result is not a consistent view of one moment. A segment that is removed meanwhile is left out, and a cut
- * that is in progress can look like damage. So inspect again before you trust a report of damage.
+ * <p>If the node is running, the result is not a consistent view of one moment. A segment that is removed meanwhile is left out, and a
+ * truncation that is in progress can look like damage. So inspect again before you trust a report of damage.
  *
  * <p>Threading: one owner. Errors: {@link StorageException} if the directory does not belong to a node or a file cannot be read.
  */
@@ -352,7 +352,7 @@ public final class LogInspector {
         completePrevious(header.firstIndex(), header.previousTerm());
         final SuffixCut pending = SuffixCut.pending(buffer);
         if (pending != null) {
-            // Report the log as it will be after the node's next start, which completes this interrupted cut.
+            // A truncation was interrupted. The next start of the node completes it, so report the log as truncated.
             cut = true;
             image.cut(pending.fromOffset());
             durableIndex = Math.min(durableIndex, pending.fromIndex() - 1);

@@ -48,7 +48,7 @@ final class LogManifest implements AutoCloseable {
     /** The name of the file in the log's directory. */
     static final String FILE_NAME = "marker";
 
-    /** Mask for the lower half of the word in {@code note}. That half holds {@code durableIndex - storedIndex}. */
+    /** Mask for the lower 32 bits of the 8-byte word {@code note}. These bits hold {@code durableIndex - storedIndex}. */
     private static final long RISE_MASK = 0xFFFF_FFFFL;
 
     private final Disk disk;
@@ -73,7 +73,7 @@ final class LogManifest implements AutoCloseable {
     private final FrameChecksum noteChecksum = new FrameChecksum();
     /** The 8-byte word of the file that stores the durable index after each sync of the log; null before the first sync. */
     private @Nullable DiskWord note;
-    /** Value that the word of {@code note} had when the file was opened. */
+    /** Value that the 8-byte word {@code note} had when the file was opened. */
     private long foundWord;
     /** Number of times that {@code note} was set. */
     private long noteCount;
@@ -178,7 +178,9 @@ final class LogManifest implements AutoCloseable {
         }
     }
 
-    /** Returns whether this value of the 8-byte word is intact and was set after the last write of the slots. */
+    /**
+     * Returns whether a value of the file's 8-byte word (see the class comment) is undamaged and newer than the last write of the slots.
+     */
     private boolean isOfNow(final long word) {
         return word == noteOf(storedIndex + (word & RISE_MASK));
     }
@@ -201,7 +203,7 @@ final class LogManifest implements AutoCloseable {
         return storedFirstSegment;
     }
 
-    /** Returns the number of the last segment that was created, including the spare; its file must exist. */
+    /** Returns the number of the last segment that was created, even if it has no entries yet. The file of that segment must exist. */
     synchronized long lastSegment() {
         return lastSegment;
     }
@@ -282,7 +284,8 @@ final class LogManifest implements AutoCloseable {
      * @param term term of that entry
      */
     synchronized void compacted(final long segment, final long index, final long term) throws IOException {
-        // Repeat a write that did not end. Do not undo a later reset, even if that reset is not stored.
+        // The first condition compares with the stored value, so that a failed write is repeated. The second condition
+        // prevents this call from undoing a later reset(), even if the write of that reset has failed.
         if (segment > storedFirstSegment && segment >= firstSegment) {
             firstSegment = segment;
             baseIndex = index;
@@ -299,7 +302,7 @@ final class LogManifest implements AutoCloseable {
 
     /** Durably lowers the durable index and the number of the last segment, before later entries and segments are removed. */
     synchronized void cut(final long segment, final long index) throws IOException {
-        // Store the values even if they are unchanged: they may come from an attempt whose sync failed.
+        // Store the values even if they are unchanged: an earlier call may have set them and then failed to sync.
         lastSegment = Math.min(lastSegment, segment);
         durableIndex = Math.min(durableIndex, index);
         store();

@@ -58,8 +58,9 @@ final class SegmentScan {
     }
 
     /**
-     * Returns whether the valid entries are followed by a complete entry with the wrong index or term, which is damage. An entry with the
-     * right index and term may become complete when the unwritten sectors are set to zero. That entry counts as a torn write.
+     * Returns whether the valid entries are followed by a complete entry with the wrong index or term, which is damage. Returns false for a
+     * complete entry with the right index and term. Such an entry counts as a torn write: it became complete only when the scan set the
+     * unwritten sectors to zero.
      */
     boolean endsBeforeAnother() {
         return isFrame(end) && !follows();

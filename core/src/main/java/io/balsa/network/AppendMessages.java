@@ -48,7 +48,7 @@ final class AppendMessages {
         stamps = newStamps;
     }
 
-    /** Returns a description of the error, or null. */
+    /** Handles an append request. Returns a description of the error if the request is invalid, otherwise null. */
     @Nullable
     String onRequest(
             final int from,
@@ -84,8 +84,8 @@ final class AppendMessages {
         } else if (entries.isAnyWithheld()) {
             return "an entry has no payload, but this node is not a witness";
         }
-        // Always accept empty entries, even if the disk is full. They come from leaders, never from clients. One
-        // message can contain several.
+        // Always accept empty entries, even if the disk is full. Only leaders create them, so clients cannot fill the
+        // disk with them. One message can contain several empty entries.
         final boolean hasRoom = entries.areEmpty() || log.canTake(entries.length());
         final int takenCount = hasRoom ? entryCount : heldCount(prevIndex, entriesTerm, entryCount);
         if (takenCount < entryCount) {

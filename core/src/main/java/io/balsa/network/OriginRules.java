@@ -11,14 +11,14 @@ import org.agrona.DirectBuffer;
  * <p>Threading: the transport's thread.
  */
 public interface OriginRules {
-    /** Rules for a group without origins. */
+    /** Rules that accept all messages, for a Raft group whose logs have no origin (random id). */
     OriginRules NONE = new OriginRules() {};
 
     /** Called when a connection to a peer is ready, and again when the connection has ended. */
     default void onConnection(final int peerId) {}
 
     /**
-     * Receives the origin of a peer's log.
+     * Receives the origin (the random id) of a peer's log.
      *
      * @param unseenIndex the peer cannot tell whether its entries up to this index contained an origin
      */
@@ -57,7 +57,10 @@ public interface OriginRules {
         return true;
     }
 
-    /** Does the same as {@link #mayFollow} for several entries of one term. The logs may start to differ at any of these entries. */
+    /**
+     * Does the check of {@link #mayFollow} for several entries of one term. Any of them may be the first entry at which the leader's log
+     * and this node's log differ.
+     */
     default boolean mayTake(final int leaderId, final long prevIndex, final long entriesTerm, final int entryCount) {
         return true;
     }

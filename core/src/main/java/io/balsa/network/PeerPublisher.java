@@ -85,8 +85,8 @@ public class PeerPublisher {
     }
 
     /**
-     * Selects the peers that get entries without payloads. The predicate may be true only for a witness. The peer must
-     * have reported on its current connection that it is a witness.
+     * Selects the peers that get entries without payloads. The predicate must be false unless the peer has reported on its current
+     * connection that it is a witness.
      */
     public void withholdPayloadsFrom(final IntPredicate witnesses) {
         isWitness = witnesses;

@@ -11,8 +11,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Copies entries into the form that a witness stores. Membership changes stay as they are. So does the first entry of each term, because it
- * may contain the origin of the log. Every other entry becomes an empty entry of the type {@link EntryType#WITHHELD}.
+ * Copies entries into the form that a witness stores. Membership changes stay as they are. The first entry of each term also stays, because
+ * it may contain the log's origin (its random id). Every other entry becomes an empty entry of the type {@link EntryType#WITHHELD}.
  *
  * <p>The leader converts the entries before it sends them, to save bandwidth. The witness converts the entries again,
  * because the leader may not know yet that the receiver is a witness.

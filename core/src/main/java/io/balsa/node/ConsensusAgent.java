@@ -75,8 +75,8 @@ final class ConsensusAgent implements Agent {
         work += disk.takeInSyncs();
         work += takeInTime(nowNs);
 
-        // Outputs. Drain the core, which sends the new entries, before starting the local sync. A commit waits for the
-        // followers, so they should get the entries as early as possible.
+        // Outputs. First drain the core, which sends the new entries to the followers. Then start the local sync. A
+        // commit waits for the followers, so they should get the entries as early as possible.
         work += core.drain(nowNs);
         disk.startSync();
         work += state.doWork();

@@ -123,8 +123,8 @@ final class DiskWork {
     }
 
     /**
-     * Stops the disk work if it runs on this thread. This closes the files of the disk work, and releases the views of the state from which
-     * snapshots are written. The state machine is closed after that.
+     * Stops the disk work if it runs on this thread. This closes its files, and releases any view of the state that is open for a snapshot.
+     * Call this method before the state machine is closed.
      */
     void close() {
         if (worksInline) {

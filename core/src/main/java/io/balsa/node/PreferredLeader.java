@@ -85,9 +85,9 @@ final class PreferredLeader {
     private final class Successor {
         private final int nodeId;
         private long waitTicks = (long) FIRST_WAIT * electionTicks;
-        /** Number of ticks for which the node has been a healthy follower. */
+        /** Number of ticks for which this successor has been a healthy follower. */
         private long steadyTicks;
-        /** Number of ticks for which the node, or one with a higher priority, has been leader. */
+        /** Number of ticks for which this successor, or a node with a higher priority, has been leader. */
         private long ledTicks;
 
         Successor(final int nodeId) {
@@ -113,7 +113,10 @@ final class PreferredLeader {
             }
         }
 
-        /** Returns whether the node could take over at once. A transfer must be short, because the leader accepts no commands during it. */
+        /**
+         * Returns whether this successor could become leader at once. A transfer must be short, because the leader accepts no commands
+         * during it.
+         */
         boolean isReady(final Raft raft) {
             return knowsFollowers()
                     && steadyTicks >= waitTicks

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * conditions:
  *
  * <ul>
- *   <li>Both nodes have the same log.
+ *   <li>The logs of both nodes have the same origin (the random id of a log).
  *   <li>Both have the same build of the state machine, as far as its command version shows. Another build may compute another hash.
  *   <li>Both have reached the index by applying entries, and not just by loading a snapshot.
  * </ul>

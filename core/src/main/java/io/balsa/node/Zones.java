@@ -25,7 +25,10 @@ final class Zones {
         set(config.nodeId(), ownZone);
     }
 
-    /** Returns the zone of a node with these settings, 0 for none. Releases with an older peer protocol have no zones. */
+    /**
+     * Returns the zone of a node with these settings, 0 for none. Also returns 0 if the settings limit the node to a protocol version
+     * without zones.
+     */
     private static int of(final NodeConfig config) {
         return PartSettings.versions(config).contain(ProtocolVersions.ZONES) ? config.getInt(NodeSetting.ZONE) : 0;
     }

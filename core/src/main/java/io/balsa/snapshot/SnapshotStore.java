@@ -70,7 +70,10 @@ public final class SnapshotStore {
     private volatile List<SnapshotFile> retained = List.of();
     /** Index of the snapshot that remained after the last call of {@link #keepOnlyNewest}. */
     private volatile long sufficientIndex;
-    /** Index of the newest received snapshot that was found damaged. The log lacks the entries needed to use an older one. */
+    /**
+     * Index of the newest snapshot that came from another node and was then found damaged. Its file is kept until it is replaced, because
+     * the log lacks the entries that are needed to use an older snapshot.
+     */
     private long withdrawnIndex;
     /** Number of calls of {@link #discardAfter}. */
     private volatile int discardCount;
@@ -162,8 +165,8 @@ public final class SnapshotStore {
     }
 
     /**
-     * Stops using a damaged snapshot, so that the node can take or receive another one of the same index. The file stays until then: the disk
-     * may be able to read it later, and without any snapshot the node could not start again.
+     * Stops using a damaged snapshot, so that the node can take or receive another one of the same index. The damaged file is kept until it
+     * is replaced: the disk may be able to read it later, and without any snapshot the node could not start again.
      */
     synchronized void withdraw(final SnapshotFile damaged) {
         retained = retained.stream().filter(file -> !file.equals(damaged)).toList();

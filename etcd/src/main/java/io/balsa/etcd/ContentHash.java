@@ -17,7 +17,8 @@ record ContentHash(int hash, long revision) {
      */
     static ContentHash of(final StoreAccess store, final long revision) {
         final CRC32C hash = new CRC32C();
-        // Without a first byte, an empty store would have the hash 0, and the answer would omit that field.
+        // Start with a constant byte. Otherwise an empty store would have the hash 0, and Protocol Buffers would omit
+        // the hash from the answer.
         hash.update(1);
         final ByteBuffer numbers = ByteBuffer.allocate(4 * Long.BYTES);
         final AllRecords records = new AllRecords(store, revision);

@@ -23,7 +23,7 @@ public final class Handicap {
         return "-D" + PROPERTY + "=" + share;
     }
 
-    /** Returns whether the operation that has just ended must run again. */
+    /** Returns whether the benchmark must repeat its last operation, to cause the slowdown. */
     static boolean again() {
         if (SHARE == 0) {
             return false;

@@ -50,8 +50,8 @@ public record LoadResult(
             return "no command was answered in the measured time: seconds=" + measuredSeconds;
         }
         if (ratePerSecond > 0 && answered < REQUIRED_SHARE * intended) {
-            // "intended" counts the commands that were due. With Poisson arrivals, that count differs from the
-            // configured rate multiplied by the time.
+            // Report the rate of the commands that were actually due. With random (Poisson) arrivals, it differs from
+            // the configured rate.
             return "rate missed: intended=%,.0f/s, achieved=%,.0f/s"
                     .formatted(intended / measuredSeconds, answeredPerSecond());
         }

@@ -7,8 +7,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A preallocated file with the length of a log segment. The log is compared with a minimal loop, which writes this file
- * repeatedly from start to end. Threading: one owner.
+ * A preallocated file with the length of a log segment. A minimal loop writes this file repeatedly from start to end, and the benchmark
+ * compares the speed of the log with that loop. Threading: one owner.
  */
 final class BareFile implements AutoCloseable {
     private static final int FILE_BYTES = LogConfig.DEFAULT_SEGMENT_BYTES;

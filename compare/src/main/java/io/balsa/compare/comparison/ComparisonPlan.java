@@ -16,7 +16,7 @@ import java.util.Map;
  */
 public record ComparisonPlan(
         List<ForkPlan> benchmarks, double seconds, Question question, Map<String, String> settings) {
-    /** Minimum number of pairs of forks that a 95% confidence interval needs. Each block gives one pair. */
+    /** Minimum number of pairs of forks that a 95% confidence interval needs. A block runs one pair for each benchmark. */
     private static final int FEWEST_BLOCKS = 6;
 
     /** Number of verdicts on a benchmark that times single operations: one on its mean, and one on each percentile. */

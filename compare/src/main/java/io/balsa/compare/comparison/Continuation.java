@@ -47,7 +47,10 @@ final class Continuation {
                 .toList();
     }
 
-    /** Returns the number of blocks that must run even if the time is over. With fewer blocks, a benchmark could not show a change. */
+    /**
+     * Returns the number of blocks that must run even if the time is over. A block runs one pair of forks for each benchmark. With fewer
+     * blocks, a benchmark could not show a change.
+     */
     int fewestBlocks() {
         final int fewestPairs = open().stream()
                 .mapToInt(benchmark -> pairs(benchmark.key(), List.of())

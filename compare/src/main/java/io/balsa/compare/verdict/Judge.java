@@ -119,8 +119,8 @@ public final class Judge {
                 margin,
                 null,
                 List.of(metric + " of B against A: " + estimate, margin.toString()));
-        // Check the wall time, too. If new code waits only a little, the metric may still be processor time, which does
-        // not show the wait.
+        // Check the wall time, too. If the new code waits only briefly, the comparison may still use processor time,
+        // which does not include the wait.
         if (twin == null || metric == Metric.WALL_TIME) {
             return verdict;
         }

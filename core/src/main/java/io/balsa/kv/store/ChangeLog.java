@@ -21,7 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one thread. Ownership: buffers are borrowed for the call.
  */
 final class ChangeLog {
-    /** Means "no change"; lower than all places. */
+    /** The place that means "there is no such change". It is lower than all real places. */
     static final long NONE = 0;
     /** Higher than all places. */
     static final long END = Long.MAX_VALUE;

@@ -158,8 +158,7 @@ final class ClusterBackup {
     }
 
     /**
-     * Asks one node after the other for a snapshot, until one accepts. This is needed because a follower may be unable to get the commit
-     * index from its leader.
+     * Asks one node after the other for a snapshot, until one accepts. A follower fails if it cannot get the commit index from its leader.
      */
     private static SnapshotPromise askForSnapshot(
             final Deque<SnapshotPromise> nodes,

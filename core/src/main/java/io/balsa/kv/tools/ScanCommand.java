@@ -73,7 +73,10 @@ final class ScanCommand implements Callable<Integer> {
                 client.read(keysOnly ? read.keysOnly() : read).records().forEach(this::print));
     }
 
-    /** Prints the records page by page. Only one page is in memory at a time. This method also works with nodes of the first release. */
+    /**
+     * Prints the records page by page. Only one page is in memory at a time. This method also works with nodes that run Balsa's first
+     * release.
+     */
     private void printPages(final KvClient client, final byte[] prefix) {
         client.scanAll(
                 prefix,

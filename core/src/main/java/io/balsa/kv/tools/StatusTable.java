@@ -251,7 +251,7 @@ final class StatusTable {
                 row.address);
     }
 
-    /** Returns the first half of a log's origin id, as text. This half is enough to distinguish two origins. */
+    /** Returns the first half of a log's origin (its random id), as text. This half is enough to distinguish two origins. */
     private static String origin(final long number) {
         return number == 0 ? NONE : Origin.text(number).substring(0, Integer.BYTES * 2);
     }
