@@ -38,7 +38,10 @@ final class TimerQueue {
     private final int[] newPlaces = new int[BATCH];
     private int newCount;
     private final int[] cascading = new int[BATCH];
-    /** The ids of the bucket for {@link #now}. Some of these timers may have been moved or removed after the ids were copied. */
+    /**
+     * A copy of the ids of the timers that expire at {@link #now}. Some of these timers may have been moved or removed after the ids were
+     * copied.
+     */
     private final DueTimers due = new DueTimers(index, BATCH);
     /** Current time of the wheel. No timer expires before this time. */
     private long now;
@@ -131,8 +134,8 @@ final class TimerQueue {
     }
 
     /**
-     * Replaces all timers. Some may have expired already, because a snapshot can be taken between two timers that
-     * expire at the same time entry of the log.
+     * Replaces all timers. Some of the new timers may be due already. One log entry can make several timers expire, and a snapshot can be
+     * taken between two of them.
      *
      * @param timers as {@link #toArray} returns them
      */

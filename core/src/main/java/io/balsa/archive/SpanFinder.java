@@ -29,7 +29,7 @@ final class SpanFinder implements EntryConsumer {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TimeEntryDecoder time = new TimeEntryDecoder();
 
-    /** The bases of the current sequence of entries without a gap. Entries can be replayed only from a base. */
+    /** The bases of the current span. A base is a snapshot or the empty state, from which entries can be replayed. */
     private final List<Base> bases = new ArrayList<>();
 
     private long lastIndex = -1;
@@ -131,8 +131,8 @@ final class SpanFinder implements EntryConsumer {
     }
 
     /**
-     * Corrects the time of a base. The node may have copied the snapshot long after the node reached that state. If the base is before the
-     * first entry that sets the clock, its state already existed at the time in that entry.
+     * Corrects the time of a base, which may be too late: the node may have copied the snapshot to the archive long after taking it. If the
+     * base is before the first entry that sets the clock, the state of the base already existed at the time in that entry.
      */
     private Base withClock(final Base base) {
         return base.index() < firstClockIndex

@@ -94,8 +94,8 @@ public record RemainingNode(
     }
 
     /**
-     * Sorts the nodes so that the most up-to-date log comes first. Throws an exception if the nodes differ in their cluster id or the origin of
-     * their log.
+     * Sorts the nodes so that the most up-to-date log comes first. Throws an exception if the nodes differ in their cluster id or in their
+     * log's origin (its random id).
      */
     static List<RemainingNode> sorted(final List<RemainingNode> nodes) {
         final RemainingNode first = nodes.get(0);

@@ -30,7 +30,7 @@ final class EventRequests {
     private final RequestEncoder encoder = new RequestEncoder();
     private final ReplyDecoder reply = new ReplyDecoder();
 
-    /** The current session, as counted by {@link CommandRequests#sessionCount}. */
+    /** Identifies the current session by its value of {@link CommandRequests#sessionCount}, not by its id. */
     private long session = NO_SESSION;
     /** Number of the last event that was passed to the handler or reported to it as missed. */
     private long lastNumber;

@@ -3,9 +3,10 @@ package io.balsa.consensus;
 /**
  * Tracks which data of this node is durable. A single sequence of numbers covers all writes of hard state and log.
  *
- * <p>The caller reports a sequence number as durable, not a log index. A log write uses one number per entry. A <em>run</em> is a series of
- * log writes in which numbers and indexes increase together. Within a run, the durable index can be computed from the reported number, even
- * if a sync covers several writes. A hard state uses one number and starts a new run. Truncating the log also starts a new run:
+ * <p>After a sync, the caller reports a sequence number, not a log index. A log write uses one number per entry. A <em>run</em> is a series
+ * of log writes in which numbers and indexes increase together. Within a run, the durable index can be computed from the reported number,
+ * even if a sync covers several writes. A write of the hard state uses one number and starts a new run. Truncating the log also starts a
+ * new run:
  *
  * <pre>
  *   sequence   1    2    3    4    5    6    7
@@ -141,7 +142,7 @@ final class Persistence {
     private void beginRun(final long firstSequence, final long firstIndex) {
         runEnded = false;
         if (runCount == MAX_RUNS) {
-            runCount--; // the next run replaces it and is reported as durable later
+            runCount--; // combine the newest run with the new one, see MAX_RUNS
         } else if (runCount == firstSequences.length) {
             firstSequences = doubled(firstSequences);
             indexOffsets = doubled(indexOffsets);

@@ -25,8 +25,8 @@
  * <p>A membership takes effect when its entry is applied, as in etcd. A majority of the old voters must keep running until a majority of
  * the new voters knows that this entry is committed. Otherwise the new voters would wait for the votes of the old ones forever.
  *
- * <p>The old voters are no longer needed after the leader has applied another membership entry. That entry does not have to change
- * anything. A log with two membership entries proves that the first one is committed.
+ * <p>The old voters are no longer needed after the leader has applied another membership entry, even one that changes nothing. The reason
+ * is that a node with both entries in its log knows that the first one is committed.
  *
  * <p>In comments, "paper" means Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (extended version).
  * "Dissertation" means Ongaro, Consensus: Bridging Theory and Practice.

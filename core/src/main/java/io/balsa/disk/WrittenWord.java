@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** An 8-byte word of a file that is updated with a write call. Unlike a mapping, this works for all files. */
+/** An 8-byte word in a file. It is updated with a write call, which also works for files that cannot be mapped into memory. */
 final class WrittenWord implements DiskWord {
     private final ByteBuffer bytes = ByteBuffer.allocateDirect(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
     private final DiskFile file;

@@ -30,7 +30,7 @@ final class KvLeases {
     /** The timestamp of a command can be up to this many milliseconds behind the real time. So each lease gets this much extra time. */
     static final int TIME_STEP_MS = 100;
 
-    /** Id of the timer that expires each second. No lease has this id. */
+    /** Id of the pulse: the timer that expires each second. No lease has this id. */
     private static final long PULSE = 0;
 
     private static final long PULSE_MS = 1000;
@@ -41,7 +41,10 @@ final class KvLeases {
      * batches, the node answers the other members. Without these breaks, the leader could lose leadership.
      */
     private static final int KEYS_AT_ONCE = 10_000;
-    /** Key in the store's system map. The version field of its entry contains the total lost time in milliseconds. */
+    /**
+     * Key in the store's system map. The version field of its entry contains the total time for which leases were paused (the lost time),
+     * in milliseconds.
+     */
     private static final UnsafeBuffer LOST = new UnsafeBuffer("lost".getBytes(US_ASCII));
     /**
      * Key in the store's system map. The version field of its entry contains the Raft term of the last pulse. The entry is written only if
@@ -121,7 +124,10 @@ final class KvLeases {
         end(response, count);
     }
 
-    /** Starts the pulse if it has stopped. Also stores the current term, if the pulse had stopped or no term is stored yet. */
+    /**
+     * Starts the pulse (the timer that expires each second) if it has stopped. Also stores the current term, if the pulse had stopped or no
+     * term is stored yet.
+     */
     private void keepPulse(final CommittedCommand command) {
         final boolean hasStopped = timers().expiryMs(PULSE) == Timers.NOT_SCHEDULED;
         if (hasStopped) {
@@ -181,7 +187,7 @@ final class KvLeases {
         store.system().put(name, 0, name.capacity(), name, 0, 0, number);
     }
 
-    /** Returns the time that was lost since the lease's timer was set. The lease must still be extended by this time. */
+    /** Returns how long leases were paused since this lease's timer was set. The lease must still be extended by this time. */
     private long missingMs(final long id) {
         return lostMs() - leases.lostMs(id);
     }

@@ -4,7 +4,7 @@ import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 
 /**
- * Finds the method for each operation of {@link KvRequestLayout}.
+ * Passes each request to the method that executes its operation, see {@link KvRequestLayout}.
  *
  * <p>Threading: the state machine's thread. Ownership: buffers are borrowed for the call.
  */

@@ -168,8 +168,8 @@ public final class KvWatchHub implements AutoCloseable {
         try {
             part = reader.read(current.hull(), nextRevision, current.isPreviousWanted(), true);
         } catch (final KvException e) {
-            // The shared query also covers the keys between the watched ranges. The user may lack the rights for those
-            // keys.
+            // The shared query also covers the keys between the watched ranges. If the user lacks the rights for those
+            // keys, stop using the shared query.
             isShared &= e.status() != KvStatus.PERMISSION_DENIED;
             if (isShared && e.status() != KvStatus.COMPACTED) {
                 throw e;
@@ -218,7 +218,8 @@ public final class KvWatchHub implements AutoCloseable {
             try {
                 hasWorked |= !watches.isEmpty() && catchUp(watches);
             } catch (final KvException e) {
-                // The other watchers continue. The rejected watchers continue as soon as their user has the rights.
+                // The store has rejected the query for these watchers. Continue with the other watchers, and repeat
+                // this query later: its user may get the missing rights.
                 LOG.log(System.Logger.Level.DEBUG, "the store rejects a watch; trying again", e);
             }
         }

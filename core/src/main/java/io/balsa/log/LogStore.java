@@ -130,7 +130,7 @@ public interface LogStore extends AutoCloseable {
 
     /**
      * Syncs the manifest, which records the last durable entry. After a power cut, recovery then knows that the entries up to that one
-     * cannot be torn. The thread that calls {@link #prepare} calls this periodically.
+     * were written completely. The thread that calls {@link #prepare} calls this periodically.
      */
     default void checkpoint() {}
 
@@ -154,9 +154,9 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Limits the length of each new log file, so that other files still fit on the disk. The function returns the limit in bytes. There is
-     * no limit while the log has only one file, because a log with one file could never be compacted. The function must be safe for all
-     * threads.
+     * Limits the length of each new log file, so that other files still fit on the disk. {@code mostBytes} returns the limit in bytes.
+     * There is no limit while the log has only one file, because a log with one file could never be compacted. {@code mostBytes} must be
+     * thread-safe.
      */
     default void limitNewFiles(final LongSupplier mostBytes) {}
 

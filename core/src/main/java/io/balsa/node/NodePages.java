@@ -74,8 +74,8 @@ final class NodePages {
     }
 
     /**
-     * Returns the longest election timeout. A state counts as up to date if it is no older than this timeout (dissertation, 4.2.1). So a
-     * node that reports "ready" is normally at most this far behind, and delays commits at most as long as an election would.
+     * Returns the longest election timeout. A node reports "ready" only if its state is no older than this timeout. If a commit has to wait
+     * for such a node, it normally waits no longer than for an election (dissertation, 4.2.1).
      */
     private long longestElectionNs() {
         return 2 * PartSettings.electionTimeoutNs(config);

@@ -44,12 +44,12 @@ final class RaftStorage {
     }
 
     /**
-     * Appends the first entry of a term. In a new log, this entry contains the origin of the log. An entry without the origin contains the
-     * random stamps with which {@code TermStamps} detects a term with two leaders.
+     * Appends the first entry of a term. In a new log, this entry contains the log's origin (its random id). An entry without the origin
+     * contains the random stamps with which {@code TermStamps} detects a term with two leaders.
      */
     void appendTermStart(final long index, final long term) {
-        // If this log has no room, leave out the origin: the other disks may be full too, and would then accept only
-        // the entry without an origin. OriginSearch writes the origin later.
+        // If this log has no room, leave out the origin: the disks of the other nodes may be full too, and would then
+        // reject an entry with an origin. OriginSearch writes the origin later.
         final boolean hasRoom = origin.get().isKnown() || log.canTake(EntryFrame.alignedLength(TermStart.LENGTH));
         final int originLength = hasRoom ? origin.onTermStart(index, term, termStart) : 0;
         final int length = originLength > 0 ? originLength : stamps.write(index, termStart);
@@ -66,7 +66,10 @@ final class RaftStorage {
         sync.request(sequence);
     }
 
-    /** Makes the origin of the log final when its entry is committed. This must happen before later entries are applied and answered. */
+    /**
+     * Makes the log's origin (its random id) final when the entry that contains it is committed. This must happen before later entries are
+     * applied and answered.
+     */
     void noteCommit(final long commitIndex) {
         origin.onCommit(commitIndex);
     }

@@ -44,7 +44,7 @@ public record SnapshotHead(
         boolean hasState) {
     /** Length of the head in the file: one sector, all of it covered by a checksum. */
     static final int LENGTH = StoredRecord.LENGTH;
-    /** Number of bytes after the message header that the checksum covers: all of them. */
+    /** Number of bytes after the message header. The checksum covers all of them. */
     static final int SEALED_LENGTH = LENGTH - StoredRecord.MESSAGE_OFFSET - MessageHeaderEncoder.ENCODED_LENGTH;
 
     /**

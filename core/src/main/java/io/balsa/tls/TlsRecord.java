@@ -45,7 +45,8 @@ public final class TlsRecord {
 
     /**
      * Returns whether the first two bytes of a connection begin a TLS handshake. In a plain connection, these bytes are the length of the
-     * first message. The bytes of a handshake would mean a length of 790 bytes. The first plain message is always shorter.
+     * first message. As a length, the first two bytes of a handshake would mean 790 bytes. The first plain message is always shorter, so
+     * the two cannot be confused.
      *
      * @param first the two bytes as a big-endian number
      */

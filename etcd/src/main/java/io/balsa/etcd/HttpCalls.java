@@ -151,7 +151,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest> {
         context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
-    /** Called when a call has ended. */
+    /** Starts the next waiting request, after the running call has ended. */
     private void answerNext(final ChannelHandlerContext context) {
         running = null;
         while (running == null && !waiting.isEmpty()) {

@@ -29,8 +29,8 @@ final class Response implements ResponseWriter {
     }
 
     /**
-     * Returns the response. If the response is too long, returns an array of that length that is filled with zeroes. A real client would
-     * not get the content either.
+     * Returns the response. If the response is too long, returns only zeroes, in an array of the same length. A real client would not get
+     * the content of such a response either.
      */
     byte[] toArray() {
         return length > CAPACITY ? new byte[length] : Arrays.copyOf(bytes, length);

@@ -32,7 +32,7 @@ class ServiceMachine implements SessionStateMachine {
     /**
      * Length of the head of a snapshot, which has six fields. The first two are the index of the last command and a hash of the state. The
      * next two are the number of timers that expired after that command, and a hash of the events sent after it. The fifth says whether the
-     * node had the previous build. The last is a hash of all starts and stops of timers.
+     * node ran the build of the service from before the upgrade. The last is a hash of all starts and stops of timers.
      */
     private static final int HEAD_LENGTH = 6 * Long.BYTES;
 
@@ -254,7 +254,8 @@ class ServiceMachine implements SessionStateMachine {
                             + " other",
                     e);
         }
-        // Another build may save the same state in a different way.
+        // Compare the hashes only if the same build wrote the snapshot: another build may save the same state in a
+        // different way.
         if (isOfPrevious == isPrevious && hash() != head.getLong(Long.BYTES)) {
             throw replicas.fail(
                     "the state differs after a snapshot was saved and loaded: node=" + nodeId + ", appliedIndex="

@@ -48,9 +48,9 @@ public final class ElectionSweep {
     }
 
     /**
-     * Runs the trials for all lines of the figure.
+     * Runs the trials for all curves of figure 16 of the Raft paper.
      *
-     * @param progress notified when a part starts
+     * @param progress receives the name of each combination of rules and disk before its trials start
      * @throws IOException if the published curves cannot be read
      */
     public ElectionRecord run(final String commit, final boolean dirty, final Consumer<String> progress)
@@ -81,7 +81,7 @@ public final class ElectionSweep {
                 .toList();
     }
 
-    /** Runs the trials for one line of the figure. */
+    /** Runs the trials for one curve of figure 16 of the Raft paper. */
     ElectionTimes line(final ElectionSetup setup, final Timeouts timeouts) {
         final boolean random = timeouts.mostMs() > timeouts.leastMs();
         final long[] ticks = LongStream.range(0, random ? trials : trials / FEWER)

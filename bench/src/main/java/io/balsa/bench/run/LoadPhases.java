@@ -304,7 +304,8 @@ public final class LoadPhases implements AutoCloseable {
         try {
             events.onLook(System.nanoTime(), watch.ask());
         } catch (final ClusterException e) {
-            // A node may be too busy to answer. The next query then also finds the events of this interval.
+            // Ignore the failure: a node may be too busy to answer. The next query also finds the events of this
+            // interval.
             return;
         }
     }

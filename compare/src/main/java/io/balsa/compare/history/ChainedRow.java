@@ -43,7 +43,7 @@ record ChainedRow(List<Point> points, List<Step> steps) {
     /**
      * Creates the row of a figure.
      *
-     * @param question provides the margin
+     * @param question provides the margin, which a change must exceed to matter
      * @param measured at least one point, in the order of the commits
      */
     static ChainedRow of(final Question question, final List<Point> measured, final Ancestry ancestry) {

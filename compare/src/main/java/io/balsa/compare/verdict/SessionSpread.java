@@ -11,11 +11,11 @@ import org.apache.commons.statistics.distribution.TDistribution;
  *
  * <p>This is a random-effects model: the level that a session measures is the true level of the code plus a random deviation. The size of
  * this deviation is estimated from commits that were measured in several sessions. The estimate uses the distance of each session from the
- * mean of its commit. Only a few commits are measured in several sessions. So the differences between parts of recordings are also used.
- * Together, these differences have the same weight as {@value #KNOWN} repeated sessions. If there are too few recordings, a default value
- * is used instead. The result is the moderated variance of Smyth 2004, "Linear models and empirical Bayes methods for assessing
- * differential expression in microarray experiments". The noise within the sessions is not subtracted, so the estimate tends to be too
- * large.
+ * mean of its commit. Only a few commits are measured in several sessions. So the estimate also uses the differences between parts of
+ * recordings (long runs of identical code). Together, these differences have the same weight as {@value #KNOWN} repeated sessions. If there
+ * are too few recordings, a default value is used instead. The result is the moderated variance of Smyth 2004, "Linear models and empirical
+ * Bayes methods for assessing differential expression in microarray experiments". The noise within the sessions is not subtracted, so the
+ * estimate tends to be too large.
  *
  * <p>An interval between two sessions is widened like the prediction interval of a meta-analysis (Higgins, Thompson, Spiegelhalter 2009). Each
  * of the two sessions adds {@code (t * sigma)^2} to the squared half width of the interval. Student's t makes the interval wider if there are
@@ -49,7 +49,7 @@ public record SessionSpread(double sigma, int repetitions, boolean recorded) {
     }
 
     /**
-     * Calculates the usual difference from earlier measurements. All levels are logarithms.
+     * Calculates the usual difference from earlier measurements. A level is the logarithm of a measured value.
      *
      * @param recordings levels of the parts of each recording
      * @param commits levels of the sessions of each commit

@@ -48,7 +48,7 @@ final class FrozenPages {
         return pageCount;
     }
 
-    /** Returns whether the arena can write to its page without changing this snapshot. */
+    /** Returns whether the arena can write to the page with this number without changing this snapshot. */
     boolean isApart(final int id) {
         return id >= pageCount || apart.get(id);
     }

@@ -88,8 +88,7 @@ final class ClusterMembers {
     }
 
     /**
-     * Removes a node from the members. An unknown id is not an error, for two reasons. The user may repeat the command, and the id of a
-     * learner without an address may appear to be unknown.
+     * Removes a node from the members. An unknown id is not an error, so the user can repeat the command.
      */
     void remove(final int nodeId) {
         change(ClusterOperation.REMOVE, nodeId, "is not a member now");
@@ -104,7 +103,7 @@ final class ClusterMembers {
     void add(final int nodeId) {
         final String address = addressOf(nodeId);
         final String members = ClusterChange.send(administrator(), ClusterOperation.ADD_LEARNER, nodeId);
-        // If the node is already a voter, ADD_LEARNER does not turn it into a learner.
+        // A node that was already a voter stays a voter, so check the result before printing it.
         if (learnersIn(members).contains(Integer.toString(nodeId))) {
             out.println("node " + nodeId + " is a learner: " + members);
         }

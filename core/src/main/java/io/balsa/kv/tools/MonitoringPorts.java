@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The monitoring ports of the nodes on this machine, by node id. The text form is {@code 1=7406,2=7407}. A cluster that an older release has
- * created gets these ports at its next start.
+ * The monitoring ports of the nodes on this machine, by node id. The text form is {@code 1=7406,2=7407}. If an older release created the
+ * cluster without monitoring ports, the cluster gets them at its next start.
  *
  * <p>Threading: immutable.
  */

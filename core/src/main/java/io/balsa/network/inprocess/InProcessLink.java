@@ -93,7 +93,7 @@ final class InProcessLink implements ControlledMessageHandler {
     public Action onMessage(
             final int messageSession, final MutableDirectBuffer buffer, final int index, final int length) {
         if (messageSession < session) {
-            // The message was lost when its session ended.
+            // Drop the message, because it belongs to a session that has ended.
             return Action.CONTINUE;
         }
         if (messageSession > session) {

@@ -128,12 +128,12 @@ final class ComparisonTables {
         return table;
     }
 
-    /** Returns the environment of the reference arm. */
+    /** Returns the environment of arm A, the reference. */
     Map<String, String> factsA() {
         return EnvironmentFacts.of(comparison.record().armA().environment());
     }
 
-    /** Returns the environment of the judged arm. */
+    /** Returns the environment of arm B, which is compared with the reference. */
     Map<String, String> factsB() {
         return EnvironmentFacts.of(comparison.record().armB().environment());
     }

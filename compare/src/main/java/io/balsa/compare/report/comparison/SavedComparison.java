@@ -64,7 +64,10 @@ public record SavedComparison(
         return List.copyOf(benchmarks);
     }
 
-    /** Returns the benchmark to which a verdict belongs. The key of a percentile starts with the benchmark's key. */
+    /**
+     * Returns the key of the benchmark to which a verdict belongs. A verdict on a percentile has a longer key, which starts with the
+     * benchmark's key.
+     */
     private static String owner(final String verdictKey, final Set<String> keys) {
         return keys.stream()
                 .filter(key -> verdictKey.equals(key) || isPercentileOf(key, verdictKey))

@@ -10,7 +10,8 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Draws all forks of both arms on a common time axis, with the median of each arm. Outliers are labelled with the number of their block.
+ * Draws the measured time of each fork as a point. Both arms use the same axis, and each arm's median is marked. Outliers are labelled with
+ * the number of their block.
  */
 final class StripPlot {
     private static final int LANE = 74;
