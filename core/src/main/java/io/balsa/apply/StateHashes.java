@@ -14,8 +14,8 @@ import org.agrona.concurrent.NanoClock;
  * set to a fixed value. So such a hash is never compared with a quick hash. Another node may report quick hashes if it
  * runs a newer build of the state machine.
  *
- * <p>The agent ends a batch of entries at {@link #nextIndex}, and takes the hash between batches. So the loop over the entries needs no
- * check for hashes.
+ * <p>The agent ends a batch of entries at {@link #nextIndex}, and takes the hash between batches. So the agent need not check after each
+ * entry whether a hash is due.
  *
  * <p>Threading: the thread that runs the {@link ApplyAgent}. Allocates nothing after construction.
  */

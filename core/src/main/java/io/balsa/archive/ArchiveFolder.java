@@ -83,7 +83,7 @@ final class ArchiveFolder implements AutoCloseable {
 
     /**
      * Returns whether the files belong to the log of the node. Returns false only if that cannot be decided yet. This happens if the files
-     * name the origin of their log, but the node does not know its own origin.
+     * contain the origin (random id) of their log, but the node does not yet know the origin of its own log.
      *
      * @throws StorageException if they belong to another log
      */
@@ -114,7 +114,7 @@ final class ArchiveFolder implements AutoCloseable {
                 && entries.values().stream().allMatch(file -> file.head().lengthBytes() == EntryFileHead.LENGTH);
     }
 
-    /** Returns the index of the newest base: the index of the newest snapshot, or 0 if there is none. */
+    /** Returns the index of the newest snapshot, or 0 if there is none. */
     long baseIndex() {
         final Map.Entry<Path, SnapshotFile> newest = snapshots.lastEntry();
         return newest == null ? 0 : newest.getValue().head().index();
@@ -134,13 +134,13 @@ final class ArchiveFolder implements AutoCloseable {
         return last;
     }
 
-    /** Returns the last index of the newest span. A span is a base and the entries that follow it without a gap. */
+    /** Returns the last index that is covered by the newest snapshot and the entries that follow it without a gap. */
     long lastIndex() {
         final EntryFile last = lastFile();
         return last == null ? baseIndex() : last.head().lastIndex();
     }
 
-    /** Returns the length of the files with entries after the newest base, in bytes. */
+    /** Returns the length of the files with entries after the newest snapshot, in bytes. */
     long bytesAfterBase() {
         final long baseIndex = baseIndex();
         return entries.values().stream()
@@ -170,7 +170,7 @@ final class ArchiveFolder implements AutoCloseable {
         return file;
     }
 
-    /** Copies a snapshot of the node. The snapshot must be newer than the newest base. */
+    /** Copies a snapshot of the node into this folder. The snapshot must be newer than all intact snapshots in the folder. */
     void add(final SnapshotFile snapshot, final LongConsumer progress) throws IOException {
         final long freeBytes = disk.freeBytes(path).getAsLong();
         if (freeBytes < snapshot.length()) {
@@ -181,7 +181,7 @@ final class ArchiveFolder implements AutoCloseable {
         }
         final Path copy = ArchiveNames.snapshot(path, snapshot.head().index());
         if (disk.exists(copy)) {
-            // The existing file is damaged. If it were intact, it would already be the newest base.
+            // The existing file is damaged. If it were intact, the caller would not add this snapshot.
             disk.delete(copy);
         }
         snapshots.put(copy, SnapshotCopy.copy(disk, snapshot.path(), copy, progress));

@@ -11,7 +11,7 @@ import java.util.function.IntPredicate;
  */
 public interface ClientPort extends AutoCloseable {
     /**
-     * Returns the port for clients of this process.
+     * Returns the port for clients that run in the same process as the node.
      *
      * @throws UnsupportedOperationException if there is none, which is the default
      */
@@ -21,8 +21,8 @@ public interface ClientPort extends AutoCloseable {
     }
 
     /**
-     * Reads the requests of clients of this process; returns the number of connections read. Requests from the network arrive through the
-     * selector.
+     * Reads the requests of clients that run in the same process as the node. Returns the number of connections read. Requests from the
+     * network arrive through the selector.
      */
     default int takeIn() {
         return 0;

@@ -69,7 +69,7 @@ final class NodeConnection implements AutoCloseable {
     }
 
     /**
-     * Connects to a node of this process.
+     * Connects to a node that runs in the same process.
      *
      * @return false if the node has closed its port
      */

@@ -143,7 +143,7 @@ public final class PipelinedClient implements AutoCloseable {
 
     /**
      * Like {@link #offerQuery(DirectBuffer, int, int)}, but the caller chooses how fresh the answer must be. A local query goes to a node
-     * of {@link ClientConfig.Builder#readFrom}. If none is set, it goes to the node of this process, or else to any member.
+     * of {@link ClientConfig.Builder#readFrom}. If none is set, it goes to the node that runs in the same process, or else to any member.
      *
      * @return same as {@link #offerQuery(DirectBuffer, int, int)}; the sequences of local queries start at 2^62
      */

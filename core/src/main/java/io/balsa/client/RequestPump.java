@@ -409,8 +409,8 @@ final class RequestPump implements Runnable, ReplyHandler {
     }
 
     /**
-     * Takes the next request, and holds the lock only while doing so. Code chained to a request may wait for another thread that also calls
-     * this method.
+     * Takes the next request. The lock is released before the request is completed, because a callback of its future may wait for another
+     * thread that needs the lock.
      */
     private static @Nullable Request takeNext(final RequestQueue queue) {
         synchronized (queue) {

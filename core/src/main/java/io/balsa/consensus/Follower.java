@@ -82,7 +82,7 @@ final class Follower {
         }
     }
 
-    /** Returns the tick at which the next request is due. */
+    /** Returns the tick at which {@code tick()} next repeats the requests to the leader. */
     long dueAtTick() {
         return askedAtTick + state.config().electionTicks();
     }
@@ -140,7 +140,10 @@ final class Follower {
         lacksRoom = true;
     }
 
-    /** Removes entries whose term had two leaders. The current leader has other entries with the same indexes and terms. */
+    /**
+     * Removes entries that another leader wrote in a term with two leaders. The current leader has different entries with the same indexes
+     * and terms.
+     */
     void discard(final long fromIndex) {
         if (fromIndex <= state.commitIndex()) {
             throw new InvariantViolation("a term had two leaders, and this node has committed entries of the other"
@@ -166,9 +169,8 @@ final class Follower {
         // means that this node has lost entries.
         lostEntries.onReported(leaderCommitIndex);
         final long index = Math.min(leaderCommitIndex, state.lastIndex());
-        // If this node has lost the entry at that index, it may have an entry of another leader at the same index. But
-        // an entry of the current term is from the current leader. Both logs are then equal up to that entry (paper,
-        // 5.3).
+        // If this node has lost entries, its entry at this index may be from another leader. But if the entry has the
+        // current term, it is from the current leader, and both logs are equal up to it (paper, 5.3).
         final boolean isLeadersOwn =
                 index > state.commitIndex() && state.terms().matches(index, state.term());
         state.commitTo(isLeadersOwn ? index : Math.min(index, matchedIndex));
@@ -250,7 +252,7 @@ final class Follower {
     }
 
     private boolean drainReadRequest(final RaftOutput output) {
-        // Do not ask the leader to confirm reads that this node is about to reject.
+        // unansweredReadId() is 0 if this node is about to reject the reads, so the leader is then not asked.
         final long readId = reads.isUnasked() ? reads.unansweredReadId() : 0;
         if (readId == 0 || !output.sendReadRequest(state.leaderId(), state.term(), readId, false)) {
             return false;

@@ -20,7 +20,8 @@ final class ReadIndexQueue {
     /** Maximum number of rounds at the same time. Further reads wait and share the next round. */
     private static final int MAX_ROUNDS = 32;
 
-    // Allocated with the first round, because in a process with many groups, few groups are used for reads.
+    // To save memory, these arrays are allocated only when the first round starts. In a process with many Raft groups,
+    // few groups are used for reads.
     private long[] rounds = NONE;
     private long[] lastReadIds = NONE;
     private long[] indexes = NONE;

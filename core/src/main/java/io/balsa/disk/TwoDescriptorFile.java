@@ -54,7 +54,7 @@ public final class TwoDescriptorFile extends FilterFile {
         }
     }
 
-    /** Returns the word of the wrapped file, which may be updated without a write call. This class changes only how the file is synced. */
+    /** Forwards the call to the wrapped file, because this class changes only how the file is synced, and not how it is written. */
     @Override
     public DiskWord word(final long position) throws IOException {
         return file.word(position);

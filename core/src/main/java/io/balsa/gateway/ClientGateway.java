@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
- * Serves clients over TCP, and clients of its own process through memory. It puts their requests on the {@link IngressRing} and sends them
- * the answers from the {@link EgressRing}.
+ * Serves clients over TCP, or through memory if they run in the same process. The gateway puts their requests on the {@link IngressRing}
+ * and sends them the answers from the {@link EgressRing}.
  *
  * <pre>
  *   socket -> RequestReader -> RequestDispatcher -> IngressRing
@@ -57,8 +57,8 @@ public final class ClientGateway implements ClientPort {
     /**
      * Opens the client port.
      *
-     * @param selector gets the sockets of the gateway; the caller closes it
-     * @param wakeUp wakes the thread that runs the selector; clients of this process call it after they have sent something
+     * @param selector selector with which the gateway registers its sockets; the caller closes it
+     * @param wakeUp wakes the thread that runs the selector; clients in the same process call it after they have sent something
      * @param status provides the node's status if a client asks for it
      * @throws GatewayException if the port cannot be opened, for example because it is in use
      * @throws IllegalArgumentException if a ring is too small for the largest command or response

@@ -117,8 +117,8 @@ final class ReplyWriter {
             final int bodyLength) {
         final int headLength = ClientFrame.HEAD_LENGTH + CommandReplyEncoder.BLOCK_LENGTH;
         if (headLength + bodyLength > largestFrame) {
-            // The limit in the log allows longer responses than this node's own setting does. The client would treat
-            // the long frame as damaged and repeat the command forever.
+            // The response limit in the log can be higher than the limit that this node has told the client. The client
+            // would treat a longer frame as damaged and repeat the command forever.
             commandReply(connection, sessionId, sequence, ResponseStatus.RESPONSE_TOO_LARGE.code(), body, offset, 0);
             return;
         }

@@ -65,7 +65,7 @@ final class RequestDispatcher {
     private SessionGuard guard = SessionGuard.NONE;
     private int statusRepliesLeft = MAX_STATUS_REPLIES_PER_CYCLE;
 
-    /** Reads the headers of both schemas, which have the same layout. */
+    /** Reads the header of any message. The header has the same layout in all schemas that clients use. */
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
     private final ClientHelloDecoder hello = new ClientHelloDecoder();
@@ -282,7 +282,7 @@ final class RequestDispatcher {
             final int status = ResponseStatus.TOO_LARGE.code();
             writer.commandReply(connection, sessionId, sequence, status, text, 0, text.capacity());
             // To keep the order, accept no later command on this connection. If the rejection is lost, the client sends
-            // this command again. Another leader could then append this command after the later ones.
+            // this command again. A leader with a higher size limit could then append it after the later ones.
             writer.reconnect(connection, leadership.leaderId());
             return Verdict.TAKEN;
         }

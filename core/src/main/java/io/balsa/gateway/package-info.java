@@ -5,8 +5,8 @@
  *   socket or memory -> ClientGateway -> IngressRing -> consensus ... apply -> EgressRing -> ClientGateway -> socket or memory
  * </pre>
  *
- * <p>{@link io.balsa.gateway.ClientGateway} checks requests, puts them on the ingress ring and sends the answers. Clients of the node's own
- * process connect through {@link io.balsa.gateway.GatewayLocalPort}. After that, their requests take the same path.
+ * <p>{@link io.balsa.gateway.ClientGateway} checks requests, puts them on the ingress ring and sends the answers. Clients that run in the
+ * node's process connect through {@link io.balsa.gateway.GatewayLocalPort}. After that, their requests take the same path.
  *
  * <p>The consensus thread uses {@link io.balsa.gateway.CommandOrder} to keep the commands of a session in order.
  *

@@ -17,8 +17,8 @@ final class KvConnection implements AutoCloseable {
     /** Maximum time in milliseconds between two checks for changes. */
     private static final int MOST_PAUSE_MS = 50;
     /**
-     * A node that is cut off from the leader gets no more changes. This mode limits the age of the data, so the client then reads
-     * from the leader.
+     * Read mode that limits the age of the data. If a node is cut off from the leader and gets no more changes, the client then reads from
+     * the leader instead.
      */
     private static final ReadMode RECENT = ReadMode.localWithin(Duration.ofSeconds(2));
 

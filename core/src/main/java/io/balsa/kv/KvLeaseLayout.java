@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  *
  * <p>All numbers have eight bytes and are little endian. Times are in milliseconds. {@link KvResultLayout} defines the header of responses.
- * The header's field {@code is then} is 1 if some keys or leases did not fit into the response.
+ * The header's field named "is then" has another meaning here: it is 1 if some keys or leases did not fit into the response.
  *
  * <p>Threading: stateless.
  */

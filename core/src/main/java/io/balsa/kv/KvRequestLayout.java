@@ -146,7 +146,7 @@ public final class KvRequestLayout {
 
     /**
      * Returns the command version that introduced an operation. Queries have a version, too, because a client can send a query as a
-     * command. An older release rejects an unknown operation without checking the rest of the request.
+     * command.
      */
     static int sinceVersion(final int operation) {
         return switch (operation) {

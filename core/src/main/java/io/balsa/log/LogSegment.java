@@ -72,7 +72,10 @@ final class LogSegment {
         open.discard(file);
     }
 
-    /** Turns the spare into the next segment, in memory only; {@link #writeHeader} changes the file. */
+    /**
+     * Turns a spare (a file that was created in advance) into the next segment. Changes only this object; {@link #writeHeader} changes the
+     * file.
+     */
     void begin(final long index, final long termBefore) {
         firstIndex = index;
         previousTerm = termBefore;
@@ -90,7 +93,7 @@ final class LogSegment {
         forced = endOffset;
     }
 
-    /** Returns whether the file has a header, which a spare does not have. Any thread. */
+    /** Returns whether the file has a header. A spare (a file that was created in advance) has none. Any thread. */
     boolean hasHeader() {
         return hasHeader;
     }
@@ -146,8 +149,8 @@ final class LogSegment {
 
     /**
      * Writes the content of the file again and makes it durable. This includes the header, the entries between {@code from} and {@code to},
-     * zeroes up to the end of the page, and an empty cut record. After a failed sync, the page cache may differ from the disk, and a later
-     * sync saves only bytes that are written again.
+     * zeroes up to the end of the page, and an empty cut record. A sync alone is not enough: after a failed sync, the page cache may differ
+     * from the disk, and a later sync saves only bytes that are written again.
      *
      * @param image content of the whole file, as it was read
      * @param to end of the entries, exclusive

@@ -5,8 +5,8 @@ import java.util.zip.CRC32;
 
 /**
  * Computes the checksums that show whether a sector has changed. It uses CRC32, not the CRC32C of entries. A complete frame includes its
- * own checksum, so the CRC32C of a whole frame is the same for any content ({@link io.balsa.codec.EntryFrame}). If small frames fill a
- * sector exactly, the CRC32C of the sector would also be the same for any content.
+ * own checksum, so the CRC32C of a whole frame is the same for any content ({@link io.balsa.codec.EntryFrame}). So CRC32C would not show a
+ * change in a sector that small frames fill exactly.
  *
  * <p>Threading: one owner at a time.
  */

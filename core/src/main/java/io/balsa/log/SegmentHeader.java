@@ -99,7 +99,10 @@ record SegmentHeader(StorageIdentity identity, long sequence, long firstIndex, l
         return header == null ? 0 : header.firstIndex();
     }
 
-    /** Returns the header in a record without further checks, or null if it is damaged or not written yet. */
+    /**
+     * Decodes the header from a record. Returns null if the record is damaged or not written yet. Does not check that the header belongs to
+     * this node or file.
+     */
     static @Nullable SegmentHeader intact(final StoredRecord record) {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         if (!record.holds(SegmentHeadDecoder.TEMPLATE_ID, header)) {

@@ -9,10 +9,10 @@ import org.agrona.DirectBuffer;
 /**
  * Distinguishes damage from a write that a power cut has interrupted.
  *
- * <p>Before the write, the file contained zeroes. In a reused file, {@link SegmentImage} returns the old sectors as zeroes. After a torn
- * write, some pieces of the data are on the disk, in any combination, and the other pieces are zero. So if an incomplete entry has a zero
- * piece, it is torn. Complete entries after it do not prove damage, because they may be part of the same interrupted write. An entry is
- * damaged if its checksum is wrong, none of its pieces is zero, and a complete entry follows it.
+ * <p>Before the write, the file contained zeroes. In a reused file, {@link SegmentImage} returns the old sectors as zeroes. An interrupted
+ * (torn) write stores only some pieces of the data, in any combination, and the other pieces stay zero. So an incomplete entry is torn if
+ * one of its pieces contains only zeroes. Complete entries after it do not prove damage, because they may be part of the same interrupted
+ * write. An entry is damaged if its checksum is wrong, none of its pieces is zero, and a complete entry follows it.
  *
  * <p>A piece has {@link #PIECE_LENGTH} bytes, which is less than a sector. A disk writes whole sectors, but Linux allows changes to a page
  * while the disk reads it from memory. So the disk may store a sector in which only some cache lines already hold the new entries.

@@ -20,7 +20,7 @@ public enum CommandStage {
     COMMITTED(StageSampleEncoder.committedNsEncodingOffset()),
     /** Step 9: the commands of this cycle are applied, and their responses are in the egress ring. */
     APPLIED(StageSampleEncoder.appliedNsEncodingOffset()),
-    /** Step 10: the answers of this cycle were written to the clients' sockets, as far as the sockets had space. */
+    /** Step 10: the answers of this cycle were written to the clients' sockets, except for bytes that did not fit. */
     ANSWERED(StageSampleEncoder.answeredNsEncodingOffset());
 
     private final int offset;

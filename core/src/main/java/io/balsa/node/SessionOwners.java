@@ -95,8 +95,8 @@ final class SessionOwners implements SessionGuard {
     /**
      * Returns whether to reject a session id that is above the last log index. A session id is the index of the entry that opened the
      * session. The client may have guessed the id, in order to use a session that another user will soon open. But a newer leader may also
-     * have opened the session for this client, and a rejection would end that valid session. So the id is rejected only if this node stays
-     * leader for some time.
+     * have opened the session for this client, and a rejection would end that valid session. So the id is rejected only after a wait,
+     * during which an outdated leader would step down.
      */
     private boolean isGuess(final long sessionId) {
         final long nowNs = clock.nanoTime();

@@ -3,8 +3,8 @@ package io.balsa.node;
 /**
  * A clock that follows the clock of this machine but never goes back.
  *
- * <p>The machine's clock can be behind this clock. It may have been set back, or the previous leader's clock may have been too fast. This
- * clock then runs at 9/10 of the normal speed until the machine's clock has caught up.
+ * <p>The machine's clock can be behind this clock. This happens if the machine's clock was set back, or if the previous leader's clock was
+ * too fast. This clock then runs at 9/10 of the normal speed until the machine's clock has caught up.
  *
  * <p>Threading: one owner.
  */

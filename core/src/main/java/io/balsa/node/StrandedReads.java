@@ -7,7 +7,7 @@ import io.balsa.network.NetworkCounters;
  * Rejects reads that this node may never be able to answer. The client then asks another node.
  *
  * <ul>
- *   <li>On a follower, a read may wait for entries that do not fit on the disk.
+ *   <li>On a follower, a read may wait for log entries that the follower cannot store, because its disk is full.
  *   <li>The leader may be unable to confirm a read, because it cannot commit an entry of its term; see {@link StuckCommits}. Such reads
  *       would fill the queue. All later requests would then wait behind them, even those that need no leader.
  * </ul>

@@ -89,8 +89,8 @@ final class TxnChecks {
         for (final RequestOp operation : operations) {
             final DeleteRangeRequest delete = operation.requestDeleteRange();
             if (delete != null) {
-                // As in etcd, a range without an upper bound is not checked. Its end is a zero byte, so the range
-                // counts as empty here.
+                // As in etcd, a range without an upper bound is not checked. etcd encodes the end of such a range as
+                // one zero byte, so the range counts as empty here.
                 changes.deleted.add(
                         delete.rangeEnd().length == 0
                                 ? KvRange.key(delete.key())

@@ -24,8 +24,8 @@ public record CommitLimit(long ownDiskNs, long sharedDiskNs) {
      *     {@link SharedSyncProbe#quorumLatencies}
      */
     public static CommitLimit of(final long roundTripNs, final long syncNs, final long sharedQuorumNs) {
-        // With separate disks, the leader's sync finishes first. The commit then waits for a follower. That wait takes
-        // a round trip plus a sync. The other round trip is the client's.
+        // With separate disks, the leader's sync finishes first. So a commit waits for a follower, which takes a round
+        // trip plus a sync. The client's request and the answer add a second round trip.
         return new CommitLimit(roundTripNs + roundTripNs + syncNs, roundTripNs + sharedQuorumNs);
     }
 }

@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 /** Computes the digest of a build. Two builds are the same if their digests are equal. */
 public final class BuildDigest {
     /**
-     * Manifest attribute with the digest of a kept build. The jar itself contains only a class path, so a digest of the jar would not
-     * identify the build.
+     * Manifest attribute with the digest of a build that {@code BuildStore} has stored. The jar itself contains only a class path, so a
+     * digest of the jar would not identify the build.
      */
     static final Attributes.Name NAME = new Attributes.Name("Versus-Digest");
 
     private BuildDigest() {}
 
-    /** Returns the digest of a jar. For a kept build, this is the digest of everything on its class path. */
+    /** Returns the digest of a jar. For a jar from {@code BuildStore}, this is the digest of everything on its class path. */
     public static String of(final Path jar) throws IOException {
         if (!Files.isRegularFile(jar)) {
             return jar.toString(); // The path is not a file: it stands for the class path of this process.

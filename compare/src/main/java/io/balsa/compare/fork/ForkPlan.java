@@ -44,7 +44,7 @@ public record ForkPlan(
 
     private static final Pattern TEXT = Pattern.compile("(\\w+\\.\\w+)(?:\\{([^{}]+)})?(@sample)?");
 
-    /** Time to start the JVM, connect, and set up the benchmark. */
+    /** Estimated time until a new fork (benchmark JVM) has started and has set up its benchmark. */
     private static final double START_SECONDS = 0.9;
 
     private static final double MS_PER_SECOND = 1e3;

@@ -2,9 +2,9 @@ package io.balsa.compare.verdict;
 
 /** The outcome for a benchmark. {@link Question} contains the rule. */
 public enum Outcome {
-    /** B is certainly slower than A, and the estimate is beyond the margin. */
+    /** B is certainly slower than A, and the estimated slowdown is larger than the margin. */
     REGRESSED,
-    /** B is certainly faster than A, and the estimate is beyond the margin. */
+    /** B is certainly faster than A, and the estimated speedup is larger than the margin. */
     IMPROVED,
     /** B is not slower than A by more than the margin. */
     EQUIVALENT,

@@ -12,7 +12,7 @@ package io.balsa.compare.verdict;
  * @param look number of the look at the same comparison, from 1
  */
 public record Question(double margin, int look) {
-    /** Probability of a false alarm at the first look. In a false alarm, a change is reported although the code is identical. */
+    /** Probability that the first look (judgement of a comparison) reports a change although the code is identical. */
     static final double ALPHA = 0.05;
 
     /** Confidence of the intervals at the first look. */
@@ -21,7 +21,7 @@ public record Question(double margin, int look) {
     /** The question with the default margin of 5%. */
     public static final Question DEFAULT = ofPercent(5);
 
-    /** Highest look number that is used. Its error rate is already practically 0. */
+    /** Maximum number of times that a comparison is judged. At this look, the error rate is already practically 0. */
     private static final int LAST_LOOK = 30;
 
     /** Checks the values. */

@@ -142,7 +142,7 @@ public final class ClusterProcesses extends ClusterFolder {
         return joiningId;
     }
 
-    /** Adds a new node to the description, and marks it as joining. Changes nothing if there is a joining node already. */
+    /** Adds a new node to {@code cluster.properties}, and marks it as joining. Changes nothing if there is a joining node already. */
     ClusterProcesses withJoining(final int leastId, final boolean isWitness) {
         if (joiningId != NO_NODE) {
             if (node(joiningId).isWitness() != isWitness) {
@@ -184,12 +184,12 @@ public final class ClusterProcesses extends ClusterFolder {
         return with(joiningId, members(), monitoringPorts, profile);
     }
 
-    /** Marks the joining node as a regular member in the cluster's description. */
+    /** Marks the joining node as a regular member in {@code cluster.properties}. */
     ClusterProcesses withJoined() {
         return with(NO_NODE, members(), monitoringPorts, profile());
     }
 
-    /** Removes a node from the description, and keeps its data. */
+    /** Removes a node from {@code cluster.properties}. The node's data is not deleted. */
     ClusterProcesses without(final int nodeId) {
         final List<Member> members =
                 members().stream().filter(member -> member.nodeId() != nodeId).toList();
@@ -219,8 +219,8 @@ public final class ClusterProcesses extends ClusterFolder {
     }
 
     /**
-     * Returns whether any node is running. A node also counts as running if it answers, because a process in another container is not
-     * visible.
+     * Returns whether any node is running. A node also counts as running if it answers a status request. Its process may be in another
+     * container, and so be invisible here.
      */
     public boolean isRunning() {
         return nodes().stream().anyMatch(NodeProcess::isRunning)
