@@ -66,7 +66,7 @@ final class Leader {
 
     /**
      * Ends the leadership of this node. Rejects all reads that can no longer be confirmed. Removes the first entry of the term if no drain
-     * has reported it yet, because no log contains that entry.
+     * has reported it yet, because that entry was then never written to a log.
      */
     void stop() {
         if (termStartOwed) {
@@ -343,7 +343,7 @@ final class Leader {
 
     /**
      * Commits the entries that are durable on a quorum. A quorum is not sufficient for entries of earlier terms (paper, 5.4.2, figure 8).
-     * They are committed together with the first entry of this term.
+     * Those entries are committed together with the first entry of this term.
      */
     private void advanceCommit() {
         if (!quorumMoved) {

@@ -113,7 +113,10 @@ final class RaftState {
         pendingSnapshotIndex = index;
     }
 
-    /** Records that snapshots up to {@code index} have arrived or will not arrive. This node may still be receiving a newer snapshot. */
+    /**
+     * Stops waiting for snapshots up to {@code index}, because they have arrived or will not arrive. This node may still be receiving a
+     * newer snapshot.
+     */
     void endSnapshot(final long index) {
         if (pendingSnapshotIndex <= index) {
             pendingSnapshotIndex = 0;

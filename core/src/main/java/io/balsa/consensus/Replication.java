@@ -56,8 +56,8 @@ final class Replication {
 
     private boolean replicate(final RaftOutput output, final int slot, final long commitToCarry) {
         final Progress progress = tracker.progressAt(slot);
-        // If there is no snapshot yet, the leader continues with appends. The next snapshot may have to wait for a
-        // commit, and that commit may need this member.
+        // If no snapshot can be offered yet, continue with appends instead of waiting. The next snapshot may have to
+        // wait for a commit, and that commit may need this member.
         if (progress.needsSnapshot(state.terms().baseIndex()) && offerSnapshot(output, slot, progress)) {
             return true;
         }
@@ -95,7 +95,7 @@ final class Replication {
         return index;
     }
 
-    /** @return the accepted part, as {@link Taken} */
+    /** @return how much of the append the output has accepted, encoded by {@link Taken} */
     private long sendAppend(final RaftOutput output, final int slot, final Progress progress, final long lastIndex) {
         final TermTable terms = state.terms();
         final long nextIndex = progress.nextIndex();

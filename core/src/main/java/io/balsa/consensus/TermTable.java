@@ -120,7 +120,7 @@ public final class TermTable {
         copyLastRun();
     }
 
-    /** Returns whether the term of {@code index} is known. This is true for the entries of the log and for the base. */
+    /** Returns whether the term of {@code index} is known. This is true for the entries of the log and for {@code baseIndex}. */
     public boolean contains(final long index) {
         return index >= baseIndex && index <= lastIndex;
     }

@@ -137,7 +137,7 @@ public final class FileDisk implements Disk {
         return otherNames(file) > 0;
     }
 
-    /** Returns the number of other names that the file has, or -1 if the system does not report that number. */
+    /** Returns the number of other hard links to the file, or -1 if the system does not report that number. */
     private static int otherNames(final Path file) throws IOException {
         try {
             return (int) Files.getAttribute(file, "unix:nlink") - 1;

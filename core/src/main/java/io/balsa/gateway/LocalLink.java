@@ -30,7 +30,7 @@ final class LocalLink implements Link {
     }
 
     /**
-     * Creates the client's side of a new connection. Data that is longer than a pipe is transferred in pieces, and each piece costs two
+     * Creates the client's side of a new connection. Data that does not fit into a pipe is transferred in pieces, and each piece costs two
      * wake-ups.
      *
      * @param sendBytes number of bytes that the client wants to write in one call

@@ -25,8 +25,8 @@ public final class KvWatch implements AutoCloseable {
     boolean isPaused;
 
     /**
-     * Whether the first revision of the watch was still available when the watch started. Only then may the watch get compacted changes.
-     * Owned by the hub.
+     * Whether the first revision of the watch was still available when the watch started. Only such a watch may still receive changes that
+     * were compacted later. Owned by the hub.
      */
     boolean hasStarted;
 

@@ -187,8 +187,8 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Records that the node was restored from a backup, and that its new log starts after {@code index}. The earlier origin is no longer
-     * valid.
+     * Records that the node was restored from a backup, and that its new log starts after {@code index}. The origin (random id) of the
+     * earlier log is no longer valid.
      */
     public void beginAfter(final long index) {
         noteOrigin(new OriginMark(new Origin(Origin.NONE.number(), index, 0), false));
@@ -355,7 +355,8 @@ public final class DataDirectory implements AutoCloseable {
         try {
             OriginMark.prepare(disk, path, identity);
         } catch (final DiskFullException e) {
-            // A directory from an older release has no file for the origin yet. The node can work without it.
+            // A directory from an older release has no file for the log's origin (its random id) yet. On a full disk,
+            // the node starts without this file.
         }
     }
 

@@ -36,7 +36,7 @@ public record DirectoryInspection(
         otherDamage = List.copyOf(otherDamage);
     }
 
-    /** Returns the newer slot, or null if both are damaged. */
+    /** Returns the newer of the two slots of the hard state, or null if both are damaged. */
     public @Nullable HardStateSlot newestHardState() {
         HardStateSlot newest = null;
         for (final HardStateSlot slot : hardState) {

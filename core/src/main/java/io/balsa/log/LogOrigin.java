@@ -9,8 +9,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Keeps the {@link Origin} of this node's log. The origin is first written to the log. Once it is committed, it is also stored in a
- * separate file.
+ * Keeps the {@link Origin} of this node's log: the random id that identifies the log. The origin is first written to the log. Once it is
+ * committed, it is also stored in a separate file.
  *
  * <p>If a leader's log has no origin, the leader writes a new origin into the first entry of its term. Until that entry is committed,
  * another leader may replace the entry and its origin. After the commit, every log of the cluster has this origin permanently.
@@ -200,8 +200,9 @@ public final class LogOrigin {
     }
 
     /**
-     * Handles the start of a snapshot transfer, which may replace this node's log. Stores the origin of the snapshot at once, because the
-     * process may end before the log is replaced. The next start then replaces the log, and cannot ask a leader for the origin.
+     * Handles the start of a snapshot transfer, which may replace this node's log. Stores the origin of the snapshot at once. If the
+     * process ends before the log is replaced, the node replaces the log during its next start. At that time, it cannot ask a leader for
+     * the origin.
      *
      * @param leaders committed origin in the log of the leader that sends the snapshot, or {@link Origin#NONE}
      */
@@ -222,8 +223,9 @@ public final class LogOrigin {
     }
 
     /**
-     * Returns whether this node's entry at an index has another origin than a received snapshot. That entry may still have the same term
-     * as the snapshot, if the cluster was started twice. The log must never continue such a snapshot.
+     * Returns whether this node's entry at an index has another origin than a received snapshot. That entry may still have the same term as
+     * the snapshot, if the cluster was started twice. If the origins differ, the entries of this log must never be applied on top of the
+     * snapshot.
      */
     public boolean differsFromSnapshotAt(final long index) {
         return isNotedForTransfer && isOtherThanAwaited(origin) && origin.index() <= index;

@@ -222,8 +222,8 @@ final class LogRecovery {
             segment.begin(lastIndex + 1, lastTerm);
             scan.begin(image, lastIndex, lastTerm);
             if (lastIndex == 0) {
-                // Once the log has two segments, each start needs memory for both images. Allocate the second image
-                // now, so that a new node reports a lack of memory at its first start.
+                // Once the log has two segments, each start reads two segments into memory. Allocate the memory for the
+                // second one now, so that a new node reports a lack of memory at its first start.
                 previousImage.reserve(segment.capacity());
             }
         }
@@ -296,7 +296,8 @@ final class LogRecovery {
                     disk, later.get(0), directory.resolve(SegmentLayout.keptName(segment.sequence() + 1)));
         }
         disk.syncDirectory(directory);
-        // Write zeroes up to the end of the file: existing zeroes may come from an attempt whose sync failed.
+        // Overwrite the rest of the file with zeroes, even where it already reads as zero. Those zeroes may be only in
+        // the page cache, if an earlier sync failed.
         cut.finish(segment, segment.capacity());
     }
 
@@ -330,8 +331,8 @@ final class LogRecovery {
             TornTail.requireTorn(segment.path(), scan, dataEnd);
             final boolean heldEntries = TornTail.wholeEntryBehind(scan, dataEnd) != TornTail.NONE;
             entries.cutBehind(new CutTail(segment.path(), end, dataEnd - end, lastIndex, durableIndex, heldEntries));
-            // Write a cut record before the torn tail is removed, as in any other cut. If the sync of the zeroes fails,
-            // they are only in the page cache. The next start then finds the record and writes them again.
+            // First record the cut, then overwrite the torn tail with zeroes and sync them. If that sync fails, the
+            // next start finds the record and writes the zeroes again.
             final SuffixCut cut = new SuffixCut(lastIndex + 1, end);
             cut.begin(segment);
             cut.finish(segment, dataEnd);

@@ -13,8 +13,8 @@ import io.balsa.disk.RoomToOverwrite;
  */
 final class LogRoom {
     /**
-     * Minimum number of bytes that a segment reserves for the entries with which new leaders start their terms. So a cluster with a full
-     * disk can still elect a leader. The reserve in a segment of the default size is enough for 32,768 elections.
+     * Minimum number of bytes that a segment reserves for the entries with which new leaders start their terms. This reserve lets a cluster
+     * with full disks elect a leader. The reserve in a segment of the default size is enough for 32,768 elections.
      */
     private static final int LEAST_RESERVED_BYTES = 4096;
 
@@ -54,7 +54,7 @@ final class LogRoom {
                 && (tail.room() - reservedBytes >= frameBytes || hasSpare(frameBytes + LEAST_RESERVED_BYTES));
     }
 
-    /** Returns whether there is a spare. A reset needs it as the first segment of the new log. May create a file. */
+    /** Returns whether the next segment's file is ready. A reset needs this file as the first segment of the new log. May create a file. */
     boolean isForNewLog() {
         return hasSpare(0);
     }

@@ -25,7 +25,7 @@ final class MapCache {
         return index == firstIndex ? firstOffset : NONE;
     }
 
-    /** Remembers a range of a segment. */
+    /** Remembers the index and offset of a range's first entry, and of the entry after the range. */
     void set(final LogSegment segment, final long first, final int firstAt, final long next, final int nextAt) {
         sequence = segment.sequence();
         firstIndex = first;

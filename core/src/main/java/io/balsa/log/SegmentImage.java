@@ -80,7 +80,7 @@ final class SegmentImage implements AutoCloseable {
         try {
             return ByteBuffer.allocate(length);
         } catch (final OutOfMemoryError e) {
-            // The failed allocation has not changed the heap, so the rest of the process is not affected.
+            // Replace the error with an exception: the failed allocation has not harmed the rest of the process.
             throw new StorageException(
                     "too little direct memory to read a log segment: bytes=" + length
                             + "; start Java with a higher -XX:MaxDirectMemorySize, at least three times that much",

@@ -25,11 +25,11 @@
  * names a new, empty segment as the first one. If the manifest is lost, the newest snapshot shows which segments belong to the log
  * ({@link io.balsa.log.NewestSnapshot}).
  *
- * <p>A new file is expensive, because it must first be filled with zeroes. These zeroes show recovery which sectors were never written. To
- * avoid the cost of the zeroes, the log reuses old files without clearing them. It stores checksums of their old sectors instead
- * ({@link io.balsa.log.StaleSectors}), which need one byte for each 128 bytes. For recovery, {@link io.balsa.log.SegmentImage} returns each
- * unchanged sector as zeroes. An old entry cannot be mistaken for a new entry, because its index is too low. All other readers
- * never see the old bytes, because they stop at the end of the written entries.
+ * <p>A new file is expensive, because it must first be filled with zeroes. From these zeroes, recovery knows which sectors were never
+ * written. To avoid the cost of the zeroes, the log reuses old files without clearing them. It stores checksums of their old sectors
+ * instead ({@link io.balsa.log.StaleSectors}), which need one byte for each 128 bytes. For recovery, {@link io.balsa.log.SegmentImage}
+ * returns each unchanged sector as zeroes. An old entry has a lower index, so it cannot be mistaken for a new entry. Other readers never
+ * see the old bytes, because they stop at the end of the written entries.
  *
  * <p>Segments have the configured size. A segment is longer if a single message or entry needs more room. This can happen because other
  * nodes may allow longer entries or messages. If the next segment cannot be created, the log tries again later. A typical cause is a full
@@ -69,7 +69,7 @@
  * page cache of Linux may hold bytes that are marked as saved, but are not on the disk. The next process would read them, and a sync alone
  * would not write them.
  *
- * <p>The manifest is updated after each sync, before the sync is reported. The update is a single store into memory that is shared with the
+ * <p>The manifest is updated after each sync, before the sync is reported. The update is a single write to memory that is shared with the
  * page cache ({@link io.balsa.disk.DiskWord}). A {@code write} system call for the manifest would delay the next sync. Syncing the manifest
  * each time would double the number of syncs.
  *

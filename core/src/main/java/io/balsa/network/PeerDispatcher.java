@@ -318,8 +318,8 @@ public final class PeerDispatcher implements FrameHandler {
         if (PeerMessage.isOutOfRange(term, commitIndex, readRound)) {
             return "number out of range";
         }
-        // If the logs have different origins, this node may have a different entry with the same index and term as the
-        // leader's. It must not commit that entry.
+        // If the logs have different origins (random ids), this node may have a different entry with the same index and
+        // term as the leader's. It must not commit that entry.
         if (origins.mayFollow(from, term, commitIndex, term)) {
             raft.onHeartbeat(from, term, commitIndex, readRound);
         }

@@ -20,7 +20,7 @@ public record ProtocolVersions(int oldest, int newest) {
     public static final int FIRST = 1;
     /** From this version on, a follower can ask its leader to confirm reads. */
     public static final int FOLLOWER_READS = 2;
-    /** From this version on, nodes send the origin of their logs. */
+    /** From this version on, nodes send the origin (random id) of their logs. */
     public static final int LOG_ORIGINS = 3;
     /** From this version on, a node reads the maximum response length from the log. */
     public static final int RESPONSE_LIMIT = 3;

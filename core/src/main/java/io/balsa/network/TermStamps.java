@@ -15,11 +15,10 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Detects a term that had two leaders, and removes the entries of the leader that the cluster has not followed.
  *
- * <p>A node with an old copy of its disk has forgotten its newest votes. So it can vote a second time in a term.
- * Together with nodes that have not voted in that term, it can elect a second leader. No rule can prevent this. To
- * these nodes, the situation looks like a normal restart while the other nodes are down. After such a restart, they
- * must be able to elect a leader. Afterwards, two logs have different entries with the same index and term. Raft treats
- * these entries as equal.
+ * <p>A node with an old copy of its disk has forgotten its newest votes. So it can vote a second time in a term. Together with nodes that
+ * have not voted in that term, it can elect a second leader. No rule can prevent this. To these nodes, the situation looks like a normal
+ * restart while the other nodes are down, and then an election must be possible. After a term with two leaders, two logs have different
+ * entries with the same index and term. Raft treats these entries as equal.
  *
  * <p>So the first entry of each term contains a random number, the stamp of the term. It also repeats the stamp of the previous term
  * ({@link TermStart}). A follower must store the first entry of its leader's term before the leader can count that follower for a commit.
@@ -58,7 +57,7 @@ public final class TermStamps {
     /**
      * Writes the payload of the first entry of this leader's term.
      *
-     * @return length of the payload in bytes; 0 for the first entry of a log, because any payload there would be read as an origin
+     * @return length of the payload in bytes; 0 at index 1, because any payload there would be read as the log's origin (its random id)
      */
     public int write(final long index, final MutableDirectBuffer payload) {
         if (index == 1) {

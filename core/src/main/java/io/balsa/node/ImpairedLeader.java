@@ -12,8 +12,8 @@ import io.balsa.consensus.membership.Membership;
  * minutes. So if all disks are full, there are only a few elections. When other nodes have space again, one of them becomes leader.
  *
  * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So a preferred
- * leader with a full disk passes the leadership on again soon. Each time the leadership returns, the node waits longer before the next
- * transfer.
+ * leader does not wait for minutes, but soon transfers the leadership again. Each time the leadership returns, the node waits longer before
+ * the next transfer.
  *
  * <p>Threading: the consensus duty cycle.
  */

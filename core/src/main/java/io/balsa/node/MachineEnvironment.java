@@ -45,7 +45,7 @@ class MachineEnvironment implements Environment {
 
     /** Memory that Java and the node need besides log segments, in bytes: code, classes, threads, a small heap and buffers. */
     private static final long BASE_BYTES = 64 << 20;
-    /** At startup, the node reads the last two segments into memory. */
+    /** Number of log segments that the node holds in memory during its start. */
     private static final int SEGMENTS_IN_MEMORY = 2;
 
     private final Disk disk;

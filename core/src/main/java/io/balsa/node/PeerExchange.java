@@ -5,7 +5,8 @@ import io.balsa.network.Transport;
 
 /**
  * Keeps the connections to the other members, and exchanges all information that is not part of the consensus messages. Each member reports
- * the highest index and the origin of its log. It also sends its command version, its zone, hashes of its state, and addresses.
+ * the highest index of its log, and the log's origin (its random id). It also sends its command version, its zone, hashes of its state, and
+ * addresses.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -43,8 +44,9 @@ final class PeerExchange {
     }
 
     void tick() {
-        // The term must be durable first. Otherwise, after a crash, a leader of an older term could replace entries
-        // that this node has reported. This node would then be told that it has lost them, and would not vote.
+        // Report a higher index only when the term is durable. Otherwise, after a crash, a leader of an older term
+        // could replace entries that this node has reported. This node would then be told that it has lost them, and
+        // would not vote.
         if (raft.status().isHardStateDurable()) {
             durablyCommittedIndex = Math.min(raft.commitIndex(), raft.status().persistedIndex());
         }

@@ -4,8 +4,8 @@ import io.balsa.consensus.Raft;
 import io.balsa.consensus.RaftOutput;
 
 /**
- * Passes ticks and the current time to the consensus core, and drains it. Some work must be done before the core sends any message, see
- * {@link #drain}.
+ * Passes ticks and the current time to the consensus core, and drains it. {@link #drain} also does the work that must come before any
+ * outgoing message.
  *
  * <p>Threading: the consensus duty cycle.
  */

@@ -139,7 +139,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
             node.start();
             return node;
         } catch (final OutOfMemoryError e) {
-            // The system has no thread left.
+            // The operating system cannot create another thread.
             node.failure.set(e);
             node.closeOnThisThread();
             throw e;
@@ -235,7 +235,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
 
     /**
      * Runs one duty cycle without waiting. Only for {@link ThreadingMode#INVOKER}. An error that stops the node is reported to its
-     * {@link FatalErrorPolicy}, as in the other modes. This method throws it only if it is an {@link Error} in disk work.
+     * {@link FatalErrorPolicy}, as in the other modes. This method throws the error only if it is an {@link Error} that occurred during
+     * disk work.
      *
      * @return amount of work done; 0 if there was none, or if the node has stopped
      */
@@ -348,7 +349,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         try {
             closer.start();
         } catch (final OutOfMemoryError e) {
-            // The system has no thread left.
+            // The operating system cannot create another thread.
             closeOnThisThread();
             return;
         }
@@ -461,7 +462,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         }
     }
 
-    /** Closing the node cancels a snapshot that takes too long. The resulting exception is not an error. */
+    /** Ignores errors after the node was closed, because closing cancels a slow snapshot, and this causes an exception. */
     private void onSnapshotError(final Throwable error) {
         if (!closed) {
             onError(error);

@@ -15,7 +15,7 @@ import org.agrona.concurrent.NanoClock;
 final class StateWork {
     /**
      * The time limit for one batch is a tick divided by this number. A cycle has four batches: entries, queries, local queries and events.
-     * Each batch may take twice its limit, because the clock is not read after each item.
+     * Each batch may take twice its limit, because the clock is not read after each item. So the four batches together fit into one tick.
      */
     private static final int LIMITS_PER_CYCLE = 8;
 

@@ -25,8 +25,8 @@
  *                                                       LogSyncAgent (own threads) --> Raft.onPersisted
  * }</pre>
  *
- * <p>One thread syncs the log. With a second sync thread ({@code sync.threads}), the next sync can start earlier: while the kernel still
- * wakes the threads that waited for the previous sync. The package {@code io.balsa.log} explains the effect. If nodes share a disk, a
+ * <p>One thread syncs the log. With a second sync thread ({@code sync.threads}), the next sync can start earlier: while the kernel is still
+ * waking the threads that waited for the previous sync. The package {@code io.balsa.log} explains the effect. If nodes share a disk, a
  * second thread does not increase their throughput, and the additional syncs delay single commands.
  *
  * <h2>Leadership</h2>
@@ -55,8 +55,8 @@
  * leader sends them again later. Leader and follower continue automatically when there is space. Until then, the follower rejects reads
  * that need the missing entries, and clients then ask another node ({@code StrandedReads}).
  *
- * <p>If a majority has no space, a leader with space cannot commit its writes. After some time ({@code StuckCommits}), the leader transfers
- * leadership to another node. It chooses a node whose entries are all stored by a majority. If there is no such node, the leader keeps its
+ * <p>If a majority has no space, a leader with space cannot commit its writes. After some time, the leader transfers leadership to another
+ * node ({@code StuckCommits}). It chooses a node whose entries are all stored by a majority. If there is no such node, the leader keeps its
  * role and rejects writes. With an even number of voters, there may be no such node even if all nodes run. If the nodes then restart, the
  * new leader cannot confirm queries until there is space. After some seconds, the nodes reject all queries except those that ask for a
  * local read ({@code StrandedReads}).
@@ -144,14 +144,14 @@
  * ring starts at the previous duty cycle, not at the arrival of the request. So the measured time is too short if the core accepted no
  * requests for several cycles.
  *
- * <p>Recording costs very little. Most of the cost is reading the clock, which happens once per stage for a whole batch.
+ * <p>Recording these times costs very little. Most of the cost is reading the clock, which happens once per stage for a whole batch.
  *
  * <h2>Monitoring</h2>
  *
  * <p>{@code NodeMetrics} lists all metrics of a node. Other threads read the metrics, and never delay the node. With
  * {@link io.balsa.node.NodeSetting#MONITORING_PORT}, the node offers them on an HTTP port, together with health checks ({@code NodePages}).
- * {@code ProgressTimes} always measures how long entries wait. {@code StateAge} shows how far the node is behind. {@code FlightEvents}
- * writes elections, stalls and snapshots to the JDK's Flight Recorder.
+ * {@code ProgressTimes} measures how long entries wait to be committed and applied. {@code StateAge} measures how old the node's state is.
+ * {@code FlightEvents} writes elections, stalls and snapshots to the JDK's Flight Recorder.
  *
  * <h2>Failure</h2>
  *

@@ -97,8 +97,9 @@ public final class SnapshotCopy {
     }
 
     /**
-     * Copies a backup into a new data directory as its first snapshot. The state is not changed. But the head of the copy names the new
-     * node as its writer and lists the new members. So nodes of the old cluster do not mistake the copy for one of their snapshots.
+     * Copies a backup into a new data directory as its first snapshot. The copy has the same state as the backup. But the head of the copy
+     * names the new node as its writer and lists the new members. So nodes of the old cluster do not mistake the copy for one of their
+     * snapshots.
      *
      * @param dataDirectory data directory of the new node, which must not be running
      * @param owner the new node
@@ -150,8 +151,8 @@ public final class SnapshotCopy {
                 made = true;
                 writeParts(reader, head, file, progress);
             }
-            // Report 0 bytes, because the copy has already counted these bytes. The progress calls still let the caller
-            // do other work between chunks.
+            // Report 0 bytes of progress, because these bytes were already reported during the copy. The progress calls
+            // still let the caller do other work between chunks.
             verify(disk, unfinished, bytes -> progress.accept(0));
             requireFree(disk, to);
             disk.rename(unfinished, to);

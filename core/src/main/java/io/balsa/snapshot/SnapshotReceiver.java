@@ -404,7 +404,7 @@ public final class SnapshotReceiver implements AutoCloseable {
         }
     }
 
-    /** Accepts the head in the record if it matches the announced snapshot. The caller has checked that the record is valid. */
+    /** Decodes the head from {@code record}, which the caller has checked. Accepts the head if it matches the announced snapshot. */
     private boolean takeHead(final SnapshotId snapshot) throws IOException {
         final SnapshotHead found;
         try {
@@ -434,7 +434,8 @@ public final class SnapshotReceiver implements AutoCloseable {
         try {
             return ByteBuffer.allocateDirect(length);
         } catch (final OutOfMemoryError e) {
-            // Only the direct memory is used up, perhaps by the state machine. The heap is not affected.
+            // The node can continue, because the heap is not full. Only direct memory is used up, perhaps by the state
+            // machine.
             throw new MemoryShortage(length, e);
         }
     }

@@ -31,8 +31,8 @@ public final class StateMemory implements AutoCloseable {
     /** One sixteenth of the machine's memory is reserved for code, classes and threads. */
     private static final int SHARE_FOR_JAVA = 16;
     /**
-     * A quarter of the machine's memory is always available for state, even if the heap may use almost all memory. Few programs fill such a
-     * large heap.
+     * The state may use a quarter of the machine's memory, even if the heap is allowed to use almost all of it. This rarely causes a
+     * shortage, because few programs fill such a large heap.
      */
     private static final int LEAST_SHARE = 4;
 
@@ -109,7 +109,8 @@ public final class StateMemory implements AutoCloseable {
     }
 
     /**
-     * Computes the limit. If a process uses more memory than exists, Linux kills the process. The same would happen again after each restart.
+     * Computes a limit for memory outside the heap that fits the machine. With a higher limit, Linux could kill the process for lack of
+     * memory, and kill it again after each restart.
      *
      * @param setBytes limit of the JVM
      * @param heapBytes maximum length of the heap

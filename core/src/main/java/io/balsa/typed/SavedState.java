@@ -40,8 +40,8 @@ final class SavedState implements StateSnapshot {
 
     /**
      * Copies the bytes. An {@code OutOfMemoryError} need not stop the node, because the state is still intact. So it is replaced with an
-     * exception. That exception has no cause, because the node also stops if it finds this error as the cause of an exception. All other
-     * nodes would then stop too, because they save a state of the same size.
+     * exception. The error is not attached as the cause, because the node would find it there and stop. All other nodes would stop too,
+     * because they save a state of the same size.
      */
     private static byte[] copy(final Supplier<byte[]> save) {
         try {

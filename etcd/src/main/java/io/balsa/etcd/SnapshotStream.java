@@ -72,7 +72,7 @@ final class SnapshotStream implements ApiCall.Listener<SnapshotRequest> {
 
     @Override
     public void onLastRequest() {
-        // Keep the call open, because sending the snapshot may take a long time.
+        // Do not end the call here: sending the snapshot may not have finished yet.
     }
 
     @Override

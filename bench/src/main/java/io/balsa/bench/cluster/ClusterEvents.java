@@ -35,7 +35,7 @@ public final class ClusterEvents {
     }
 
     /**
-     * Compares the nodes' answers with the previous ones.
+     * Finds events by comparing the nodes' status reports with their previous reports.
      *
      * @param nowNs current time, on the monotonic clock
      * @param reports answers of all nodes

@@ -21,7 +21,7 @@ final class VirtualTime {
     /** Events at the same tick run in the order in which they were scheduled. */
     private record Event(long atTick, long number, Runnable action) {}
 
-    /** Returns the nearest number of ticks. */
+    /** Converts milliseconds to ticks, rounded to the nearest tick. */
     static long ticks(final double ms) {
         return Math.round(ms / TICK_MS);
     }

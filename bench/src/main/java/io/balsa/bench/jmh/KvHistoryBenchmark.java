@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Measures how much revisions and the history add to the cost of a plain put. Compare the scores for the values of {@code history} within
+ * Measures how much revisions and the history add to the cost of a plain put. Compare the scores of different {@code history} values within
  * one run.
  */
 @State(Scope.Thread)

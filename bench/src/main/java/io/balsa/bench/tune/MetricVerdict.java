@@ -5,10 +5,10 @@ import io.balsa.compare.verdict.Margin;
 import io.balsa.compare.verdict.Outcome;
 
 /**
- * The verdict of the confirmation on one figure. Estimates are changes of costs. So a value below 0 is an improvement for every figure,
- * including the throughput.
+ * The verdict on one metric in the confirmation, where the winner of a search is compared with the original profile. Each estimate is a
+ * change in cost. So a value below 0 is an improvement for every metric, including the throughput.
  *
- * @param metric the figure
+ * @param metric the metric
  * @param outcome the verdict
  * @param estimate the winner's cost compared with the profile's
  * @param identical the profile's cost compared with itself

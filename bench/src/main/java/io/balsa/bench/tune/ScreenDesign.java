@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * Decides which changes of settings are combined in each trial of the screen (Plackett and Burman 1946, "The design of optimum
+ * Decides which changes of settings are combined in each trial of the screening (Plackett and Burman 1946, "The design of optimum
  * multifactorial experiments"). A block has twelve trials, and each factor is changed in six of them. Each of the other factors is changed
  * in three of these six trials, and in three of the other six. The effect of a factor is the mean of the six trials with the change, minus
  * the mean of the six without it. In this difference, the effects of all other factors cancel out.

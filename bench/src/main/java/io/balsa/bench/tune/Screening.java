@@ -13,13 +13,13 @@ import org.apache.commons.statistics.distribution.TDistribution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of the screen, which is the first phase of a search: the effect of each change, and the noise of the effects.
+ * The results of the screening, which is the first phase of a search: the effect of each change, and the noise of the effects.
  *
  * <p>The design has no repeated trials, so the noise is estimated from the effects themselves (Lenth 1989, "Quick and easy analysis of
  * unreplicated factorials"). Most changes have almost no effect, so the median size of all effects shows the size of the noise.
  *
  * @param effects effects of the alternatives that were tried, by block and factor
- * @param error standard error of an effect, on the same logarithmic scale
+ * @param error standard error of an effect, on the same logarithmic scale as the effects
  * @param margin noise threshold: an effect above this value is real, with 95% confidence
  */
 record Screening(List<Effect> effects, double error, double margin) {
@@ -40,7 +40,7 @@ record Screening(List<Effect> effects, double error, double margin) {
     private static final int NO_ACCIDENT = 3;
 
     /**
-     * One trial of the screen.
+     * One trial of the screening.
      *
      * @param figures results; null if it failed
      */

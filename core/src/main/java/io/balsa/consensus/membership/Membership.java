@@ -154,7 +154,7 @@ public final class Membership {
         return autoLeave;
     }
 
-    /** Returns whether the node is a voter in any half. */
+    /** Returns whether the node is a voter or an outgoing voter. */
     public boolean isVoter(final int nodeId) {
         return NodeIds.contains(voters, nodeId) || NodeIds.contains(outgoingVoters, nodeId);
     }
@@ -197,7 +197,7 @@ public final class Membership {
     }
 
     /**
-     * Returns whether the member in a slot is a voter of the incoming half.
+     * Returns whether the member in a slot is a voter. In a joint membership, only the new (incoming) voters count.
      *
      * @param slot slot, from 0 to {@link #memberCount()} exclusive
      */

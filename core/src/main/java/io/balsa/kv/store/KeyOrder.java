@@ -9,7 +9,7 @@ import org.agrona.DirectBuffer;
  * <p>Threading: stateless. Ownership: buffers are borrowed for the call.
  */
 public final class KeyOrder {
-    /** Number of key bytes in a head. A head is the part of a key that a slot contains. */
+    /** Number of key bytes in a head. A head is the start of a key, as stored in a slot of a tree page. */
     static final int HEAD_LENGTH = Long.BYTES;
 
     private KeyOrder() {}

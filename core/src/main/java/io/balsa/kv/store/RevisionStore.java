@@ -54,7 +54,7 @@ public final class RevisionStore implements AutoCloseable {
         return current;
     }
 
-    /** Returns the revision of the newest change, also within a transaction. */
+    /** Returns the revision of the newest change, even if its transaction has not ended yet. */
     public long revision() {
         return hasChanged ? revision + 1 : revision;
     }
@@ -77,7 +77,7 @@ public final class RevisionStore implements AutoCloseable {
         return history.firstUnreleased();
     }
 
-    /** Keeps a forgotten change in memory until this many bytes of later changes follow it. The default is 0. */
+    /** After a change has left the history, its memory is kept until this many bytes of later changes follow it. The default is 0. */
     public void delayRelease(final LongSupplier bytes) {
         history.delayRelease(bytes);
     }
@@ -272,7 +272,7 @@ public final class RevisionStore implements AutoCloseable {
     }
 
     /**
-     * Releases the memory of some forgotten changes, if there are any. The contents do not change.
+     * Releases the memory of some changes that have left the history, if there are any. The store's contents do not change.
      *
      * @param isUrgent whether to ignore {@link #delayRelease}
      */
@@ -434,7 +434,7 @@ public final class RevisionStore implements AutoCloseable {
         head.change = ChangeLog.NONE;
     }
 
-    /** Adds a change to the history, and returns its place. */
+    /** Adds a change to the history, and returns its position there. */
     private long record(
             final UnsafeBuffer page,
             final int payload,
@@ -461,7 +461,7 @@ public final class RevisionStore implements AutoCloseable {
                 isInline || (flags & ChangeLayout.SHARES_VALUE) != 0 ? 0 : valueLength);
     }
 
-    /** Returns the place of the last change of a deleted key, and removes the key from the tree of deleted keys. */
+    /** Returns the position of a deleted key's last change in the history, and removes the key from the tree of deleted keys. */
     private long takeDeleted(final DirectBuffer key, final int offset, final int length) {
         if (deleted.size() == 0 || !deleted.seek(key, offset, length)) {
             return ChangeLog.NONE;

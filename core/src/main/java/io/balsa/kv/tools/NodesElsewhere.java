@@ -33,7 +33,7 @@ final class NodesElsewhere {
      * @throws ClusterException if the folder is a copy
      */
     void checkNoOriginal() {
-        // A node in a container can see the same directory under another path.
+        // Ignore paths that do not exist here: a node in a container can see this folder under another path.
         directories()
                 .filter(directory -> Files.isDirectory(directory) && !isInThisFolder(directory))
                 .findFirst()

@@ -14,7 +14,7 @@ public final class BalsaSystem implements PeerSystem {
     static final int PEER_PORT = 0;
     static final int CLIENT_PORT = 1;
 
-    /** Created by the service loader. */
+    /** The service loader calls this constructor. */
     public BalsaSystem() {}
 
     @Override

@@ -23,7 +23,7 @@ final class PairPlot {
      */
     private static final double FAR = 3;
 
-    /** Leaves space at the edges for the differences that do not fit. */
+    /** Factor by which the axis is extended, to leave space at its edges for the differences that do not fit. */
     private static final double ROOM = 1.3;
 
     /** Smallest distance between two labels, as a share of the width. A value without a label appears only as a tooltip. */

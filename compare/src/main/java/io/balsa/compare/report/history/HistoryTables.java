@@ -47,7 +47,7 @@ public final class HistoryTables {
         return table;
     }
 
-    /** Returns a table for all histories, with one row for each move of a metric to a new level. */
+    /** Returns one table with the changes of all metrics. A change is a lasting rise or fall of a metric's value. */
     public static Table changes(final List<MetricHistory> histories) {
         final Table table =
                 new Table("Changes of level", "<metric", "<since", "<day", "before", "after", "<change", "<subject");
@@ -67,7 +67,7 @@ public final class HistoryTables {
         return table;
     }
 
-    /** Returns the moves of metrics to new levels as text, or a note that there are none. */
+    /** Returns the changes of all metrics as text, or a note that there are none. */
     public static String changesInWords(final List<MetricHistory> histories) {
         final Table changes = changes(histories);
         return changes.rows().isEmpty() ? changes.title() + "\n  " + NO_CHANGE + "\n" : TextTables.render(changes);
@@ -102,7 +102,10 @@ public final class HistoryTables {
         return record.commit7() + (record.dirty() ? "*" : "");
     }
 
-    /** Returns the cause of a change. If both levels were measured together, the cause is a commit or a range of commits. Otherwise it is "a run". */
+    /**
+     * Returns the cause of a change. If the values before and after the change were measured together, the cause is a commit or a range of
+     * commits. Otherwise it is "a run".
+     */
     static String since(final HistoryRecord record, final Change change) {
         if (!change.isOfCommit()) {
             return "a run";
