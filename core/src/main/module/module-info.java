@@ -3,7 +3,7 @@
  *
  * <p>The JVM needs the flag {@code --add-opens java.base/jdk.internal.misc=org.agrona}.
  */
-// Agrona has no descriptor, but a module name in its manifest.
+// Agrona is an automatic module: it has no module-info, but its manifest sets the module name.
 @SuppressWarnings({"requires-automatic", "requires-transitive-automatic"})
 module io.balsa.core {
     requires transitive org.agrona;
@@ -12,7 +12,7 @@ module io.balsa.core {
     requires static org.jspecify;
     requires static jdk.jfr;
 
-    // Only the command line uses these, so an application does not need them.
+    // Only the command-line tools use the next two modules, so an application does not need them.
     requires static info.picocli;
     requires static com.fasterxml.jackson.databind;
     opens io.balsa.kv.tools to info.picocli;

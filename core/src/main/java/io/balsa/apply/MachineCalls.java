@@ -218,8 +218,8 @@ final class MachineCalls {
     }
 
     /**
-     * Rethrows an error if it must stop the node. A query changes nothing, so the state is undamaged even after an {@code OutOfMemoryError}
-     * or a stack overflow.
+     * Rethrows an error if it must stop the node. This is for calls that do not change the state, such as queries. In such a call, an
+     * {@code OutOfMemoryError} or a stack overflow does no damage, and is not rethrown.
      */
     static void throwUnlessHarmless(final Throwable thrown) {
         if (thrown instanceof VirtualMachineError error

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * Passes requests from callers' threads to the client's thread, in order of arrival. If the queue is full, further requests wait for a
  * place, also in order of arrival. This includes requests whose callers do not block.
  *
- * <p>All requests have the same timeout, so this is also the order of their deadlines. The client relies on that: it watches only the
- * deadline of the oldest request. If a request overtook an earlier one, the client could notice the earlier deadline up to one timeout too
- * late.
+ * <p>All requests have the same timeout, so the order of arrival is also the order of their deadlines. The client relies on that: it
+ * watches only the deadline of the oldest request. If a request overtook an earlier one, the client could notice the earlier deadline up to
+ * one timeout too late.
  *
  * <p>The requests themselves form linked lists, so the queue needs no memory of its own:
  *
@@ -114,7 +114,7 @@ final class RequestQueue {
         return true;
     }
 
-    /** Appends a request to the list of waiting requests, unless a place has just become free. */
+    /** Appends a request to the list of waiting requests. If a place has just become free, adds the request to the queue instead. */
     private void addLast(final Request request) {
         synchronized (waitingLock) {
             if (freeCount.getAndDecrement() > 0) {

@@ -8,7 +8,7 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 /** Allocates the rings between the gateway and the duty cycle. */
 final class Rings {
-    /** A smaller ring could hold only very short commands. */
+    /** Minimum size of a ring. A smaller ring could hold only very short commands. */
     static final int MIN_CAPACITY_BYTES = 4096;
 
     private Rings() {}

@@ -25,9 +25,9 @@ import org.agrona.MutableDirectBuffer;
  * <p>Threading: stateless. Allocates memory only for an origin. Ownership: buffers are borrowed for the call.
  */
 public final class TermStart {
-    /** Length in bytes of a payload with an origin. */
+    /** Length in bytes of a payload that contains the log's origin (its random id). */
     public static final int LENGTH = MessageHeaderEncoder.ENCODED_LENGTH + TermStartEntryEncoder.BLOCK_LENGTH;
-    /** Value for a payload without an origin. */
+    /** Result of {@code originIn} if the payload contains no origin. */
     public static final long NO_ORIGIN = 0;
     /** Length in bytes of a payload with stamps. */
     public static final int STAMPS_LENGTH = 2 * Character.BYTES;

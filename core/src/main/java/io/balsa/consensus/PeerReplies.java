@@ -1,11 +1,12 @@
 package io.balsa.consensus;
 
 /**
- * Stores the few answers to peers that cannot be computed from the state of the node. It keeps one answer of each kind per peer.
+ * Stores answers to peers until they are sent. Only a few kinds of answers need this, because the others can be computed from the state of
+ * the node. The class keeps one answer of each kind per peer.
  *
- * <p>A newer answer replaces an older one of the same kind that was not sent yet. For the peer, the older answer is like a lost message. A
- * linear search is sufficient, because a node has few peers. A peer that is not a member also gets a slot if necessary. Such a peer was
- * removed, or will be added.
+ * <p>A newer answer replaces an older one of the same kind that was not sent yet. For the peer, the older answer is like a lost message.
+ * Each peer has a slot for its answers, even a peer that was removed or is not a member yet. A linear search finds the slot, because a node
+ * has few peers.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -63,7 +64,7 @@ final class PeerReplies {
      * Stores an answer that only shows the leader that this node still follows it. The answer is a rejection of index 0, which has no other
      * effect on a leader.
      *
-     * @param hasRoom whether the node expects to store the message that is arriving
+     * @param hasRoom whether a long message is arriving from the leader, and the node expects to have room for it
      */
     void owePresenceReply(final int peerId, final boolean hasRoom) {
         owe(slotOf(peerId), STALE_TERM | RECEIVING, STALE_TERM | (hasRoom ? RECEIVING : 0));

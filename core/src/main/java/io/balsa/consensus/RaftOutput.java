@@ -1,7 +1,7 @@
 package io.balsa.consensus;
 
 /**
- * Receives the outputs of {@link Raft#drain}, in the order of these methods.
+ * Receives the outputs of {@link Raft#drain}, which calls the methods in the order in which they are declared here.
  *
  * <p>The core calls a {@code send} method only after the state that the message reports is durable. So an implementation can execute each
  * call immediately. A {@code send} method returns false if it does not accept the message, for example because of a missing connection or a
@@ -22,10 +22,10 @@ public interface RaftOutput {
     void onHardState(long sequence, long term, int votedFor);
 
     /**
-     * Reports that this node has lost entries up to {@code index}, according to the leader or another member. The disk was replaced by an
-     * older state, emptied, or partly lost. The node stays out of elections until it has these entries again. It also needs a committed
-     * entry of the current leader's term. The reason is that the node may have lost even more entries, and the current leader has all
-     * committed entries (paper, 5.4.3).
+     * Reports that this node has lost entries up to {@code index}, according to the leader or another member. The node's disk was restored
+     * to an older state, emptied, or partly lost. The node stays out of elections until it has these entries again. It also needs a
+     * committed entry of the current leader's term. The reason is that the node may have lost even more entries, and the current leader has
+     * all committed entries (paper, 5.4.3).
      *
      * <p>The caller must store the index durably until {@link RaftStatus#mayVote} returns true. If an index is still stored at the next
      * start, the caller must pass it to {@link RecoveredState#votingFrom}.
@@ -33,7 +33,7 @@ public interface RaftOutput {
      * <p>The node may have lost a newer term, too. So it does not answer a leader until all other voters have confirmed that leader. The
      * node asks for the confirmation with {@link #sendReadRequest}, so that method must be implemented as well.
      *
-     * <p>The default implementation stops the node. Without the stored index, the node would vote after a restart.
+     * <p>The default implementation cannot store the index, so it stops the node. Otherwise the node would vote after a restart.
      */
     default void onEntriesLost(final long index) {
         throw new InvariantViolation("this node lacks entries that it acknowledged: up to index=" + index
@@ -61,7 +61,8 @@ public interface RaftOutput {
      * Requests a sync of the log up to {@code lastIndex}. Report the end of the sync with {@link Raft#onPersisted}.
      *
      * @param firstIndex index of the first entry that no earlier call has included
-     * @param lastIndex index of the last entry, at least {@code firstIndex}, because removed entries are always replaced by new ones
+     * @param lastIndex index of the last entry, at least {@code firstIndex}. This also holds after entries were removed, because new
+     *     entries always replace them
      */
     void onAppend(long sequence, long firstIndex, long lastIndex);
 
@@ -162,7 +163,7 @@ public interface RaftOutput {
      * Asks the leader to confirm this follower's reads up to {@code readId} (dissertation, 6.4).
      *
      * @param unanimous whether all other voters must confirm, because this node has lost acknowledged entries. Messages that this node sent
-     *     before the loss must not arrive after this request, because the leader would count those acknowledgements again
+     *     before the loss must not arrive after this request. Otherwise the leader would count the acknowledgements in those messages again
      */
     default boolean sendReadRequest(int peerId, long term, long readId, boolean unanimous) {
         return false;
@@ -206,6 +207,6 @@ public interface RaftOutput {
      * @param leaderId id of the leader, 0 if not known
      */
     default void onRoleChange(Role role, long term, int leaderId) {
-        // Optional: useful to redirect clients. All other values are in RaftStatus.
+        // Optional: useful to redirect clients to the leader.
     }
 }

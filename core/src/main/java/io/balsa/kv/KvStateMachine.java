@@ -65,7 +65,7 @@ public final class KvStateMachine implements TimedStateMachine {
         return KvRequestLayout.REVISIONS_SINCE;
     }
 
-    /** {@inheritDoc} Each lease gets this much extra time. */
+    /** {@inheritDoc} The store extends each lease by this time step. */
     @Override
     public int timeStepMs() {
         return KvLeases.TIME_STEP_MS;
@@ -78,7 +78,7 @@ public final class KvStateMachine implements TimedStateMachine {
         parts = newParts();
     }
 
-    /** {@inheritDoc} All timers belong to the leases. */
+    /** {@inheritDoc} The store uses timers only for leases. */
     @Override
     public void onTimer(final long timerId, final long expiryMs) {
         parts.store.begin(Objects.requireNonNull(timers).timeMs());

@@ -72,8 +72,8 @@ final class StoreRoom {
     }
 
     /**
-     * Returns whether the history uses more than a quarter of the reserved memory, and the given commands need at most an eighth.
-     * Discarding the history then frees more memory than the commands use.
+     * Returns whether the history uses more than a quarter of the reserved memory, and the given commands need at most an eighth of that
+     * memory. Discarding the history then frees more memory than the commands use.
      */
     boolean isPaidForBy(final long historyBytes, final long commandBytes) {
         return historyBytes > reservedBytes / 4 && MOST_GROWTH * commandBytes <= reservedBytes / 8;

@@ -9,7 +9,7 @@ public final class Settings {
     private Settings() {}
 
     /**
-     * Returns the value.
+     * Returns {@code value} if it is at least {@code minimum}.
      *
      * @throws IllegalArgumentException if the value is below the minimum
      */
@@ -18,7 +18,7 @@ public final class Settings {
     }
 
     /**
-     * Returns the value.
+     * Returns {@code value} if it is at least {@code minimum}.
      *
      * @throws IllegalArgumentException if the value is below the minimum
      */

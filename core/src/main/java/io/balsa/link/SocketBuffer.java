@@ -61,7 +61,7 @@ public abstract class SocketBuffer {
         return memory;
     }
 
-    /** Returns whether the buffer has memory. */
+    /** Returns whether memory is attached to this buffer. */
     public boolean isAttached() {
         return bytes.capacity() > 0;
     }

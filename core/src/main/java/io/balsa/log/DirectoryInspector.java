@@ -35,7 +35,7 @@ public final class DirectoryInspector {
         }
     }
 
-    /** Returns the stored origin of the log in a data directory, or {@link Origin#NONE}. */
+    /** Returns the origin (the identity) of the log, as stored in a data directory, or {@link Origin#NONE}. */
     public static Origin originOf(final Disk disk, final Path directory) {
         return OriginMark.read(disk, directory, DataDirectory.identityOf(disk, directory))
                 .origin();

@@ -73,7 +73,7 @@ final class IndexMark {
         }
     }
 
-    /** Opens the file, and writes its content again, because the content may only be in the page cache. */
+    /** Opens the file, and writes its content again to make it durable. Until then, the content may be only in the page cache. */
     Writer openToWrite(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
         final TwoSlotFile file = TwoSlotFile.open(disk, directory.resolve(fileName));
         boolean done = false;

@@ -79,7 +79,7 @@ public final class RecoveredEntries {
         }
     }
 
-    /** Returns the indexes of the first entries of new leaders, in order. */
+    /** Returns the indexes of the no-op entries with which leaders have started their terms, in order. */
     LongStream noOpIndexes() {
         return Arrays.stream(noOpIndexes, 0, noOpCount);
     }

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Segments that the log no longer needs, and whose files wait to be reused.
  *
- * <p>The order matters. First, the manifest durably records that the log begins after these segments. Only then are their files reused or
+ * <p>There are two steps. First, the manifest durably records that the log begins after these segments. Only then are their files reused or
  * deleted. After a crash between these two steps, recovery recognizes the files as leftovers that do not belong to the log. The deletions
  * are not synced. If a power cut brings a file back, it is again recognized as a leftover, because no later segment gets its number.
  *
- * <p>As many files may wait as there are files in the log. So a log that is regularly compacted to the same size reuses all its files. The
- * disk use is highest directly before a compaction. The waiting files may use only a small part of the free space, because the next
- * snapshot needs space, too.
+ * <p>The number of waiting files is limited to the number of files in the log. So a log that is regularly compacted to the same size reuses
+ * all its files. The disk use is highest directly before a compaction. The waiting files may use only a small part of the free space,
+ * because the next snapshot needs space, too.
  *
  * <p>Threading: the appender adds segments, and the {@link SegmentAgent} calls {@link #step}. Both may take segments, but not at the same
  * time.

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads entries from the mapped segments, in order.
  *
- * <p>An entry may be committed before this node has written it to its file; the cursor then writes it first. The current segment is pinned.
- * So its memory stays valid even if a compaction removes the segment, or if other segments are opened.
+ * <p>An entry may be committed before this node has written it to its file; the cursor then writes the entry before reading it. The cursor
+ * pins its current segment: the memory of that segment stays valid even if a compaction removes the segment, or if other segments are
+ * opened.
  *
  * <p>A cursor of the appender reads an entry from the {@link AppendBuffer} as long as the entry is in that buffer. Those bytes were
  * verified when they were appended, are probably in the processor's cache, and cause no page fault. Damage to the entry in the file is
@@ -179,7 +180,9 @@ final class SegmentCursor implements LogCursor {
         return next(lastIndex);
     }
 
-    /** Finds the range of committed entries that can be read without looking at fields of the appender. */
+    /**
+     * Updates {@code knownIndex} and {@code knownEnd}. Up to these limits, the cursor can read without looking at fields of the appender.
+     */
     private void advance(final long lastIndex) {
         LogSegment current = segment;
         if (current == null || nextIndex > current.lastIndex()) {
@@ -212,7 +215,7 @@ final class SegmentCursor implements LogCursor {
         // first checksum may come much later, if the first entries are read from the append buffer.
         checksum.prepare(buffer);
         if (found.lastIndex() == LogSegment.OPEN) {
-            // The search for the entry reads the mapping, so write the waiting frames first.
+            // The search for the entry reads the mapped file, so first write the buffered frames to the file.
             log.flush();
         }
         nextOffset = found.offsetOf(nextIndex, found.buffer(), found.capacity());

@@ -18,9 +18,9 @@ import org.agrona.BitUtil;
  *   |<------------------------------------------------ capacity ----------------------------------------------------->|
  * </pre>
  *
- * <p>The header and the record of a cut have separate sectors, so a torn write of one does not affect the other. Their page holds no
- * entries, so writing entries never rewrites these two records. A segment whose header is still zero is a spare. All numbers are
- * little-endian.
+ * <p>A <em>cut</em> removes entries from the end of the log. The header and the record of a cut have separate sectors, so a torn write of
+ * one does not affect the other. Their page holds no entries, so writing entries never rewrites these two records. A segment whose header
+ * is still zero is a spare: it is prepared, but not in use yet. All numbers are little-endian.
  *
  * <p>In a reused file, a record in the third sector marks the file as reused. The checksums of its old sectors start at the offset
  * {@code capacity}. After the entries of such a file, only the rest of the page is zero; {@link StaleSectors} describes what follows.
@@ -32,7 +32,7 @@ final class SegmentLayout {
     static final int FRAMES_OFFSET = PAGE_LENGTH;
     /** Offset of the header. */
     static final int HEADER_OFFSET = 0;
-    /** Offset of the record for an unfinished cut. */
+    /** Offset of the {@code SuffixCut} record, which marks an unfinished removal of entries. */
     static final int CUT_OFFSET = 512;
     /** Offset of the record that marks a file as reused. */
     static final int REUSE_OFFSET = 1024;
@@ -68,7 +68,7 @@ final class SegmentLayout {
      * Returns the highest index that an entry at an offset can have.
      *
      * @param index index of an earlier entry
-     * @param end end of that entry
+     * @param end offset at which that earlier entry ends
      */
     static long lastIndex(final long index, final int end, final int offset) {
         return index + 1 + (offset - end) / EntryFrame.alignedLength(0);
@@ -80,8 +80,8 @@ final class SegmentLayout {
     }
 
     /**
-     * Returns the name of a file that is kept after a cut, to become a later segment. Unlike other unfinished files, this file already has
-     * all its disk space allocated.
+     * Returns the name for the file of a removed segment that is kept to become a later segment. Unlike other unfinished files, this file
+     * already has all its disk space allocated.
      */
     static String keptName(final long sequence) {
         return fileName(sequence) + ".cut" + UNFINISHED_SUFFIX;

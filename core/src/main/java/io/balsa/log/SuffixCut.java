@@ -56,9 +56,9 @@ record SuffixCut(long fromIndex, int fromOffset) {
     }
 
     /**
-     * Renames the file of a removed segment, so that it can become the spare. Deletes the file if that fails: on a full disk, the new name
-     * may need space, and the cut must still end. If the file is deleted, the log has no reserved room for the entries that replace the
-     * removed ones. If it cannot create a segment for them, the node stops.
+     * Renames the file of a removed segment, so that it can be reused for the next segment. Deletes the file if that fails: on a full disk,
+     * the new name may need space, and the cut must still end. If the file is deleted, the log has no reserved room for the entries that
+     * replace the removed ones. If the log then cannot create a segment for the new entries, the node stops.
      *
      * @return whether the file was kept
      */

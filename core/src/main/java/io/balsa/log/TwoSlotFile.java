@@ -154,7 +154,7 @@ final class TwoSlotFile implements AutoCloseable {
         return file.word(WORD_OFFSET);
     }
 
-    /** Returns the last value of {@link #word}, or 0 if the disk cannot read its page. */
+    /** Reads the value of {@link #word} from the file. Returns 0 if the disk cannot read the page with that value. */
     long readWord() throws IOException {
         final ByteBuffer bytes = ByteBuffer.allocateDirect(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         try {

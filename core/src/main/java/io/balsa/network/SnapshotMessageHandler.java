@@ -19,11 +19,11 @@ public interface SnapshotMessageHandler {
     void onSnapshotOffer(int from, long term, SnapshotId id, long leastIndex);
 
     /**
-     * Called for an offer from a leader that this node must not follow at the moment. That leader keeps waiting for an answer, even if this
-     * node starts to follow that leader later.
+     * Called for an offer from a leader that this node must not follow at the moment. The offer still needs an answer. Without one, the
+     * leader keeps waiting, even if this node follows that leader later.
      */
     default void onIgnoredOffer(final int from, final long term, final SnapshotId id) {
-        // Optional: only a group with origins ignores offers.
+        // Optional: offers are ignored only in a group whose logs have an origin (a random id).
     }
 
     /**

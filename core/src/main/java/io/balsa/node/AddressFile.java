@@ -48,7 +48,7 @@ final class AddressFile implements Agent {
     private final Path path;
     private final StoredRecord record = new StoredRecord();
     private final AtomicReference<@Nullable List<Announcement>> unwritten = new AtomicReference<>();
-    /** Whether the setting {@code members} has changed for a node since its record was written. */
+    /** Whether the setting {@code members} has changed for any node since that node's record was written. */
     private boolean isOutdated;
 
     private boolean hasFailed;
@@ -143,7 +143,7 @@ final class AddressFile implements Agent {
         return "address-file";
     }
 
-    /** Writes the requested content. Always returns 0 as the amount of work, because the write creates no further work. */
+    /** Writes the requested content, if any. Always returns 0, so the thread may idle afterwards. */
     @Override
     public int doWork() {
         if (!hasFailed || clock.nanoTime() - retryAtNs >= 0) {

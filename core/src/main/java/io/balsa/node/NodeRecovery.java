@@ -126,7 +126,7 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Finds the origin of the log.
+     * Finds the log's origin (its random id).
      *
      * @param random returns the number for a new origin, or 0 if this node must not create an origin
      */
@@ -143,7 +143,7 @@ final class NodeRecovery implements AutoCloseable {
         return snapshots;
     }
 
-    /** Returns the initial state for the core. */
+    /** Returns the initial state for the consensus core. */
     RecoveredState recoveredState() {
         final Membership first = Membership.ofVoters(config.firstMembers());
         final long appliedIndex = appliedIndex();
@@ -160,8 +160,8 @@ final class NodeRecovery implements AutoCloseable {
 
     /**
      * Returns the highest index that this node knows to be committed, 0 for none. The result is the stored index of the last committed
-     * membership entry, unless that index cannot be trusted. The log may have been damaged, replaced by an older copy, or copied at a
-     * different time than the file with the index. The log may then have an uncommitted entry at this index.
+     * membership entry, unless that index cannot be trusted. The index cannot be trusted if the log was damaged, replaced by an older copy,
+     * or copied at a different time than the file with the index. The log may then have an uncommitted entry at this index.
      */
     private long committedIndex(final TermTable terms) {
         if (mustCatchUpTo != 0) {
@@ -170,7 +170,7 @@ final class NodeRecovery implements AutoCloseable {
         final long term = directory.membershipTerm();
         if (term == 0) {
             // The first release of Balsa stored the index without a term, and that index could be ahead of the durable
-            // log.
+            // log. So limit it to the last index of the log.
             return Math.min(membershipIndex, log.lastIndex());
         }
         return terms.matches(membershipIndex, term) ? membershipIndex : 0;
@@ -230,7 +230,7 @@ final class NodeRecovery implements AutoCloseable {
         }
     }
 
-    /** Discards a received snapshot that matches the log by index and term, but has another origin. */
+    /** Discards a received snapshot that matches the log by index and term, but belongs to a log with another origin (random id). */
     private static void discardIfOfOtherLog(
             final SnapshotStore snapshots, final SegmentedLog log, final LogOrigin origin) {
         final NewestSnapshot newest = newestOf(snapshots);

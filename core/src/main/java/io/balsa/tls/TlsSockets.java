@@ -73,7 +73,7 @@ final class TlsSockets extends SelectorProvider {
         return engine;
     }
 
-    /** Returns whether the next connection to an address must be plain. The connection after that tries TLS again. */
+    /** Returns whether the next connection to an address must be plain (without TLS). The connection after that tries TLS again. */
     boolean takePlain(final SocketAddress address) {
         return isOptional() && plainNext.remove(address);
     }

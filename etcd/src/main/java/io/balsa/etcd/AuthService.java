@@ -152,8 +152,8 @@ final class AuthService {
     }
 
     /**
-     * Creates a method that changes the rights. This node applies the change before it answers, because it checks the rights of watches and
-     * serializable reads against its own state.
+     * Creates a method that changes the rights. This node applies the change before it answers, because it uses its local copy of the
+     * rights to check watches and serializable reads.
      */
     private <Q extends Record> ApiMethod<Q, AuthResponse> change(
             final String name,
@@ -200,7 +200,8 @@ final class AuthService {
     }
 
     /**
-     * Returns the user's own rights if they contain the requested user or role. Otherwise, returns all rights, which needs the role root.
+     * Returns the caller's own user and roles if they include the requested user or role. Otherwise, reads all users and roles, which only
+     * a caller with the role root may do.
      */
     private static KvRights readable(final KvUsers users, final Predicate<KvRights> isEnough) {
         final KvRights own = users.readOwn();

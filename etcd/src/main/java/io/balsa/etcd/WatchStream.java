@@ -91,8 +91,8 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     }
 
     /**
-     * Returns the reason why the client may not watch a range, or an empty string. To let the store check the rights, this method queries
-     * future changes of the range.
+     * Returns the reason why the client may not watch a range, or an empty string. This method sends a query for future changes of the
+     * range, only so that the store checks the client's rights.
      */
     private CompletionStage<String> refusal(final WatchCreateRequest request) {
         if (Math.max(request.key().length, request.rangeEnd().length) > KvRequestLayout.MAX_KEY_LENGTH) {
@@ -186,8 +186,8 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     }
 
     /**
-     * Sends a progress notice with the revision that all given watches have reached. Returns false, and sends nothing, if the client of one
-     * of these watches has already reached a higher revision.
+     * Sends a progress notice with the revision that all given watches have reached. Returns false, and sends nothing, if the client
+     * already knows a higher revision for one of these watches.
      */
     private boolean trySendProgress(final long id, final Collection<Watch> receivers) {
         // Never report more than the newest revision of this node. A watch may start at a future revision.
@@ -261,7 +261,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
 
     @Override
     public void onLastRequest() {
-        // The watches continue until the client ends the call.
+        // Nothing to do: the watches continue until the client ends the call.
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.balsa.bench.jmh;
 
-/** How a client reaches the nodes that run in the same process. */
+/** How a client reaches the nodes. The client and the nodes run in one process. */
 public enum ClientWay {
     /** Through memory. */
     MEMORY,

@@ -371,7 +371,7 @@ public final class BenchRun {
                         .toList());
     }
 
-    /** Runs the allocation gate. Its measurements replace the earlier results of the same benchmarks. */
+    /** Checks that the benchmarks do not allocate. The measurements of this check replace the earlier results of the same benchmarks. */
     private void runGate(final JmhSuite.Listener listener) throws IOException, InterruptedException {
         final AllocationGate.Verdict verdict =
                 new AllocationGate(settings, false, directory.path().resolve("allocation")).run(listener);

@@ -82,7 +82,8 @@ public record MeasuredLoad(
                 limitNs == null ? null : response.p50Ns() / (double) limitNs,
                 limitNs == null ? null : response.p99Ns() / (double) limitNs,
                 disturbance.map(Disturbance::refusedShare).orElse(null),
-                // limitNs is null if the nodes may have run elsewhere. The share of other programs is then unknown.
+                // limitNs is null if the nodes may have run on another machine. The share of processor time that other
+                // programs used is then unknown.
                 limitNs == null
                         ? null
                         : disturbance.map(Disturbance::othersShare).orElse(null),

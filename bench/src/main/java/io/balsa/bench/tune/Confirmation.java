@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The trials run in groups of three, called blocks. In every block, the profile runs twice and the winner once, in random order.
  * Comparing the winner with the profile gives the effect. Comparing the profile with itself gives the current noise. The noise sets the
- * margin that the effect must exceed. Each figure gets a verdict by the rule of {@link Question}. The winner counts as better if the
- * verdict on the objective is IMPROVED, and no other verdict is REGRESSED. Only the verdict on the objective can accept the winner. So
- * settings without any effect are accepted with a probability of at most 2.5%.
+ * margin that the effect must exceed. Each figure gets a verdict by the rule of {@link Question}. The objective is the figure that the
+ * search tries to improve. The winner counts as better if the verdict on the objective is IMPROVED, and no other verdict is REGRESSED. Only
+ * the verdict on the objective can accept the winner. So settings without any effect are accepted with a probability of at most 2.5%.
  *
  * @param verdicts the verdicts, starting with the verdict on the objective; empty if there were too few blocks
  * @param better whether the winner should replace the profile
@@ -32,8 +32,8 @@ record Confirmation(List<MetricVerdict> verdicts, boolean better, List<String> r
     /**
      * The results of three trials that ran directly after each other. The result of a failed trial is null.
      *
-     * @param base the profile
-     * @param again the profile, measured a second time
+     * @param base result of the unchanged profile
+     * @param again result of a second trial of the unchanged profile
      */
     record Block(
             @Nullable Figures base,

@@ -56,7 +56,7 @@ final class Race {
     /**
      * Creates a race.
      *
-     * @param base name of the profile, which runs in every round
+     * @param base name of the unchanged profile, which runs in every round
      * @param challengers names of the other candidates
      */
     Race(final String base, final List<String> challengers) {
@@ -127,7 +127,7 @@ final class Race {
         }
     }
 
-    /** Returns the best of all remaining candidates, including the profile. */
+    /** Returns the best of all remaining candidates. This may be the unchanged profile. */
     private String leader() {
         return running().stream()
                 .min(Comparator.comparingDouble(this::estimate))
@@ -170,8 +170,8 @@ final class Race {
     }
 
     /**
-     * Returns the challenger that has won, and that the confirmation will check. The result is empty if no challenger was better than the
-     * profile.
+     * Returns the challenger that has won. The next phase, the confirmation, checks this winner. The result is empty if no challenger was
+     * better than the profile.
      */
     Optional<String> winner() {
         return Optional.of(leader()).filter(name -> !name.equals(base));

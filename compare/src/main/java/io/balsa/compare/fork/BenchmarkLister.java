@@ -22,7 +22,8 @@ import org.openjdk.jmh.util.Optional;
 /**
  * Lists the benchmarks on the class path, and the JVM flags that JMH uses for their forks.
  *
- * <p>This program runs with the class path of the measured build. Each version of JMH may store its list of benchmarks in a different format.
+ * <p>This program runs with the class path of the measured build, because each version of JMH may store its list of benchmarks in a
+ * different format.
  */
 public final class BenchmarkLister {
     /** JVM flag that names the command file of the compiler. */

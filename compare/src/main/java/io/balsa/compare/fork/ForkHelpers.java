@@ -25,7 +25,7 @@ public final class ForkHelpers {
 
     private ForkHelpers() {}
 
-    /** Writes these classes to a jar. */
+    /** Writes the helper classes to a jar. */
     public static void write(final Path jar) throws IOException {
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
             for (final Class<?> type : CLASSES) {

@@ -50,8 +50,8 @@ public enum Metric implements Quantity {
      * be chosen although the new code waits, which would hide its slowdown.
      *
      * <p>A thread that is ready to run but has no processor counts as computing. So a benchmark that never sleeps is recognised on a busy
-     * machine, too. Old records do not say how long threads waited for a processor. The check therefore uses the least disturbed forks: it
-     * takes the upper quartile of the share of time spent computing. Even a busy machine leaves some forks almost undisturbed.
+     * machine, too. But old records do not say how long threads waited for a processor. The check therefore uses the least disturbed forks:
+     * it takes the upper quartile of the share of time spent computing. Even a busy machine leaves some forks almost undisturbed.
      */
     static Metric choose(final List<ForkRecord> armA, final List<ForkRecord> armB) {
         return computes(armA) && computes(armB) ? PROCESSOR_TIME : WALL_TIME;
@@ -66,7 +66,7 @@ public enum Metric implements Quantity {
         return share >= LEAST_SHARE && share <= LARGEST_SHARE;
     }
 
-    /** Returns the share of the time in which a fork computed or was ready to compute. */
+    /** Returns the share of the wall time in which a fork ran on a processor or waited for one. */
     private static double shareOf(final ForkRecord fork) {
         final double queued = Median.withDefaults()
                 .evaluate(fork.iterations().stream()
@@ -85,7 +85,7 @@ public enum Metric implements Quantity {
         return this == WALL_TIME ? PROCESSOR_TIME : WALL_TIME;
     }
 
-    /** Returns the logarithm of the median over a fork's iterations. */
+    /** Returns the logarithm of the median time of a fork's iterations. */
     @Override
     public double logOf(final ForkRecord fork) {
         return Math.log(Median.withDefaults()

@@ -148,7 +148,7 @@ public final class Progress {
         receiving = true;
     }
 
-    /** Returns whether entries are still on their way to the member, over a slow network. */
+    /** Returns whether the member is still receiving a long message with entries. This happens on a slow network. */
     public boolean isReceiving() {
         return receiving && state != ProgressState.SNAPSHOT;
     }
@@ -176,7 +176,8 @@ public final class Progress {
 
     /**
      * Returns whether an append is needed only to send the new commit index. Such an append may be lost without harm, because every later
-     * append also contains the commit index. The leader always sends an append after the state {@link ProgressState#REPLICATE} has ended.
+     * append also contains the commit index. Returns false in states other than {@link ProgressState#REPLICATE}, because the leader will
+     * then send an append anyway.
      */
     private boolean canBumpCommit(final long commitIndex) {
         return state == ProgressState.REPLICATE && commitIndex > sentCommitIndex && sentCommitIndex < nextIndex - 1;
@@ -341,7 +342,10 @@ public final class Progress {
         appendOwed = false;
     }
 
-    /** Handles the report that a snapshot transfer has ended. The answer to the next append shows whether the transfer succeeded. */
+    /**
+     * Handles the report that a snapshot transfer has ended. The answer to the next append shows whether the member really has the
+     * snapshot.
+     */
     public void onSnapshotReport(final boolean succeeded) {
         if (state == ProgressState.SNAPSHOT) {
             snapshotRefused = !succeeded;
@@ -387,7 +391,7 @@ public final class Progress {
         heartbeatOwed = true;
     }
 
-    /** Returns whether a heartbeat must be sent, because it is due or because no append contained the read round. */
+    /** Returns whether a heartbeat must be sent, because it is due or because the given read round was not sent to the member yet. */
     public boolean needsHeartbeat(final long readRound) {
         return heartbeatOwed || sentReadRound < readRound;
     }

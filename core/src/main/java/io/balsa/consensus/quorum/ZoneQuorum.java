@@ -6,10 +6,11 @@ import io.balsa.consensus.membership.Membership;
  * Implements the commit rule for zones: an entry is committed only if voters in two different zones have it. So the loss of a whole zone,
  * such as a rack or a data centre, does not lose committed entries. This condition is checked in addition to a majority.
  *
- * <p>Voters without a zone do not count. Witnesses do not count either, because they store no payloads. The voters of one half of the
- * membership may be in fewer than two zones. The condition could then never be met, so it is not checked for that half. The exception is a
- * membership that {@linkplain Membership#needsTwoZones needs two zones}: the leader then commits nothing. So with such a membership,
- * each entry that is committed under this rule is in two zones, even if the leader does not know the zones of disconnected members.
+ * <p>Voters without a zone do not count. Witnesses do not count either, because they store no payloads. A joint membership has two halves,
+ * the old and the new voters. The voters of a half may be in fewer than two zones. The condition could then never be met, so it is not
+ * checked for that half. The exception is a membership that {@linkplain Membership#needsTwoZones needs two zones}: the leader then commits
+ * nothing. So with such a membership, each entry that is committed under this rule is in two zones, even if the leader does not know the
+ * zones of disconnected members.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */

@@ -20,7 +20,7 @@ final class PageTable {
         this.pages = pages;
     }
 
-    /** Returns the memory of a page; <em>borrowed</em> until the page is freed or gets other memory. */
+    /** Returns the memory of a page. The buffer is <em>borrowed</em> until the page is freed or its memory is replaced. */
     UnsafeBuffer page(final int id) {
         return pages[id];
     }

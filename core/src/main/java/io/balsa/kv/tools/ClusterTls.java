@@ -9,7 +9,8 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 /**
- * The certificates that the commands of this package use to reach nodes with TLS. All clients of the process share them.
+ * The certificates that the commands of this package use to reach nodes with TLS. All clients that run in this process use the same
+ * certificates.
  *
  * <p>A cluster on this machine uses TLS if its folder contains a {@link TestAuthority}. For other clusters, an environment variable names a
  * file with the settings.

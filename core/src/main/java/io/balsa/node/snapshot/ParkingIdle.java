@@ -20,7 +20,7 @@ final class ParkingIdle implements IdleStrategy {
     private volatile boolean signalled;
     private volatile @Nullable Thread parked;
 
-    /** @param waitsForTime returns whether the thread waits for a timer; the thread then checks every millisecond */
+    /** @param waitsForTime returns whether the thread waits for a timer; the thread then checks for work every millisecond */
     ParkingIdle(final BooleanSupplier waitsForTime) {
         this.waitsForTime = waitsForTime;
     }

@@ -51,7 +51,7 @@ final class SendScheduler implements Runnable {
         }
     }
 
-    /** The client accepts more bytes on the connection. */
+    /** Increases the connection's flow-control window, because the client accepts {@code bytes} more bytes. */
     void widen(final int bytes) throws Http2Exception {
         windowBytes += bytes;
         if (windowBytes > Integer.MAX_VALUE) {

@@ -126,7 +126,10 @@ final class LoadMeter {
         return parts.size() == 1 ? parts.get(0) : new JointLoad(parts);
     }
 
-    /** Returns a port for each thread. There are no more threads than processors, because each thread may poll all the time. */
+    /**
+     * Returns one {@code CommandPort} for each thread of the load. There are no more threads than processors, because each thread may poll
+     * all the time.
+     */
     private static List<CommandPort> ports(final List<PeerClient> clients) {
         final int threads = Math.min(clients.size(), Runtime.getRuntime().availableProcessors());
         final List<CommandPort> ports = new ArrayList<>();

@@ -59,7 +59,7 @@ public final class AeronSystem implements PeerSystem {
         return new AeronPort(setup, driver(setup).aeronDirectoryName(), commandBytes);
     }
 
-    /** Returns the media driver, which all clients of this process share. The driver runs until the process ends. */
+    /** Returns the media driver, which is shared by all Aeron clients that run in this process. The driver runs until the process ends. */
     private synchronized MediaDriver driver(final PeerSetup setup) {
         MediaDriver running = driver;
         if (running == null) {
