@@ -106,7 +106,7 @@ public final class Archiver implements AutoCloseable {
         nextCopyNs = clock.nanoTime() + INTERVAL_NS;
     }
 
-    /** Copies the newest snapshot after a gap, or if too many bytes of entries follow the last base. */
+    /** Copies the newest snapshot if the archive would have a gap, or has too many bytes of entries after its last snapshot. */
     private void copySnapshot(final OpenArchive archive) throws IOException {
         final ArchiveFolder folder = archive.folder();
         final SnapshotFile snapshot = node.newestSnapshot();
@@ -118,8 +118,8 @@ public final class Archiver implements AutoCloseable {
         final long lastIndex = folder.lastIndex();
         if (lastIndex + 1 < log.firstIndex() && lastIndex < index) {
             final boolean isGap = !folder.isEmpty();
-            // Create the entry file first, because a snapshot does not name the origin of its log. Otherwise, after a
-            // crash, entries of another log could be appended after the snapshot.
+            // Create the entry file first, because a snapshot does not contain the log's origin (its random id).
+            // Otherwise, after a crash, entries of another log could be appended after the snapshot.
             archive.entries().beginAfter(index, 0);
             if (tryAdd(archive, snapshot) && isGap) {
                 node.onGap(lastIndex + 1, index);

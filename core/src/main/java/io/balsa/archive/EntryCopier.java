@@ -7,14 +7,14 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the applied entries of a node to the end of the newest span in its archive.
+ * Copies the applied entries of a node to the end of its archive.
  *
  * <p>Threading: one owner; does blocking disk I/O. Errors: after an exception, the caller must close the copier.
  */
 final class EntryCopier implements AutoCloseable {
     /** Maximum number of bytes per sync. Longer syncs would delay the syncs of the log on the same disk. */
     private static final long MOST_SYNC_BYTES = 4 << 20;
-    /** While there are no new entries, the time up to which the archive is complete is updated in the file's head at this interval. */
+    /** The file's head stores the time up to which the archive is complete. Without new entries, that time is updated at this interval. */
     private static final long QUIET_MS = 500;
 
     private final Disk disk;
@@ -123,12 +123,13 @@ final class EntryCopier implements AutoCloseable {
         }
         final int lastSeal = last == null ? 0 : last.head().lastSeal();
         if (lastSeal != 0 && log.read(lastIndex, lastIndex) != null && log.lastSeal() != lastSeal) {
-            // The log and the archive have different entries at this index. A cluster that does not sync can lose
-            // committed entries, and then commit different ones.
+            // The log and the archive have different entries at this index. A cluster that does not wait for disk syncs
+            // can lose committed entries, and then commit different ones.
             throw folder.foreign("different entry=" + lastIndex);
         }
         if (lastIndex < copiedIndex) {
-            // Files were deleted, so old entries are copied again. The archive is no longer complete up to currentMs.
+            // Files of the archive were deleted, so old entries are copied again. Reset currentMs, because the archive
+            // is no longer complete up to that time.
             currentMs = 0;
             committedMs = 0;
         }

@@ -36,9 +36,9 @@ final class OutstandingRequests {
     private final long[] positions;
     private final int[] lengths;
     private final long[] deadlinesNs;
-    /** Whether the request, as sent on the current connection, may have an effect. */
+    /** Whether a node may execute, or may have executed, the copy of the request that was sent on the current connection. */
     private final boolean[] inDoubtHere;
-    /** Whether a copy sent on an earlier connection may have an effect. */
+    /** Whether a node may execute, or may have executed, a copy of the request that was sent on an earlier connection. */
     private final boolean[] inDoubtBefore;
 
     private final boolean[] answered;
@@ -277,7 +277,7 @@ final class OutstandingRequests {
     }
 
     /**
-     * Removes a request, which is not sent again.
+     * Removes a request, so that it is not sent again.
      *
      * @return false if the request was already answered or never existed
      */

@@ -21,7 +21,9 @@ public final class Refusal {
     public static final int NO_LEADER = -6;
     /** Another membership change is in the log and not applied yet (dissertation, 4.1). */
     public static final int MEMBERSHIP_PENDING = -7;
-    /** No entry of this leader's term is committed yet (this rule was added after the publication of the dissertation, 4.1). */
+    /**
+     * No entry of this leader's term is committed yet. A membership change must wait for that (a later correction to dissertation, 4.1).
+     */
     public static final int NO_OWN_TERM_COMMIT = -8;
     /** The membership is joint; it must end before the next change. */
     public static final int JOINT = -9;
@@ -55,8 +57,8 @@ public final class Refusal {
     /** The new node cannot apply the active command version and would stop. The core never returns this reason; only a node does. */
     public static final int TOO_OLD = -19;
     /**
-     * Commits would need two zones, but the zones of the members do not allow that. The core never returns this reason; only a
-     * node does.
+     * With their current zones, the members could not meet the rule that each commit needs two zones. The core never returns this reason;
+     * only a node does.
      */
     public static final int ZONES = -20;
 

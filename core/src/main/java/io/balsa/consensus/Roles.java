@@ -62,7 +62,7 @@ final class Roles {
         leader = new Leader(state, clock, tracker, transfer, new LeaderReads(state, reads));
         replies = new PeerReplies(state, lostEntries);
         voter = new Voter(state, lostEntries, replies, timer);
-        // A node with term 0 and an empty log has never heard from a leader, so it has not confirmed a lease.
+        // A node with term 0 and an empty log has never heard from a leader, so it need not wait for a lease to end.
         everHeard = state.term() > 0 || state.lastTerm() > 0;
         heardAtTick = everHeard ? 0 : NEVER;
         toldTerm = state.term();
@@ -195,7 +195,7 @@ final class Roles {
             leader.onQuorumMoved();
         } else if (wasVoteUnderWay && !isVoteUnderWay()) {
             // The vote is durable only now, so restart the election timeout. Also extend it by twice the duration of
-            // this sync: the disks of other voters may be just as slow, and may still be busy when the request arrives.
+            // this sync: the disks of other voters may be just as slow, and still busy when the vote request arrives.
             final long syncTicks =
                     Math.min(timer.elapsedTicks(), LONGEST_SYNC * state.config().electionTicks());
             timer.onHeard();
@@ -279,8 +279,8 @@ final class Roles {
             if (preVote) {
                 voter.refusePreVote(from);
             } else {
-                // See figure 2, "RequestVote", 1. The answer tells the candidate the current term. Without the answer,
-                // the candidate might never reach that term.
+                // Reject the request (paper, figure 2, "RequestVote"). The answer tells the candidate the current term.
+                // Without the answer, the candidate might never reach that term.
                 replies.oweStaleTermReply(from);
             }
             return false;
@@ -300,7 +300,7 @@ final class Roles {
         return true;
     }
 
-    /** Returns whether this node has a higher priority than a candidate. A node that cannot become leader must not block other candidates. */
+    /** Returns whether this node can become leader and has a higher priority than a candidate. Only then may it block the candidate. */
     boolean outranks(final int priority) {
         return isPromotable() && priority < state.config().priority();
     }
@@ -308,7 +308,7 @@ final class Roles {
     /** Handles an answer to a vote request. The answer is counted in the current election, or it reveals a higher term. */
     void onVoteReply(final int from, final long term, final boolean preVote, final boolean granted) {
         final boolean preVoteGranted = preVote && granted;
-        // A granted pre-vote contains the term of the request. The voter may have reached that term in the meantime.
+        // A granted pre-vote has the request's term. Use that as the upper bound: the voter may have reached it by now.
         tellerTerm = term;
         if (term > state.term() && !preVoteGranted) {
             becomeFollower(term, 0);
@@ -465,8 +465,8 @@ final class Roles {
                 | switch (state.role()) {
                     case FOLLOWER -> follower.drain(output);
                     case PRE_CANDIDATE -> candidate.drain(output);
-                    // The term must be durable first. Otherwise, after a crash, this node could ask again in the same
-                    // term with a shorter log. It could then count a vote given for the longer log.
+                    // The term must be durable first. Otherwise, after a crash, this node could ask for votes in the
+                    // same term with a shorter log, and count a vote given for its earlier, longer log.
                     case CANDIDATE -> durable && candidate.drain(output);
                     case LEADER -> leader.drainMessages(output);
                 };

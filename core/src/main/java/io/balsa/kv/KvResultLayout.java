@@ -31,7 +31,8 @@ import org.agrona.MutableDirectBuffer;
  * <p>All fields are little endian:
  *
  * <ul>
- *   <li>{@code revision}: newest revision at the end of the transaction, or directly after the operation.
+ *   <li>{@code revision}: in the response, the newest revision after the transaction. In a result, the newest revision after that
+ *       operation.
  *   <li>{@code count}: for a delete, the number of deleted keys. For a read, the number of keys in the range, or 0 if the read continues an
  *       earlier read.
  *   <li>{@code held}: number of value bytes in the response. It is less than {@code value length} if the value does not fit.

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file of a segment, and its memory while the file is open.
  *
- * <p>Threading: {@link OpenSegments} opens, closes and counts pins under its monitor. A thread that has pinned the file reads and writes
- * it, as {@link LogSegment} describes. The memory of a closed file has length 0.
+ * <p>Threading: under its monitor, {@link OpenSegments} opens and closes the file, and counts its pins. A thread that has pinned the file
+ * reads and writes it, as {@link LogSegment} describes. The memory of a closed file has length 0.
  */
 final class SegmentFile {
     private static final ByteBuffer NOTHING = ByteBuffer.allocateDirect(0);

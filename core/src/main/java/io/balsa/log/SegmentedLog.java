@@ -137,7 +137,7 @@ public final class SegmentedLog implements LogStore {
 
     @Override
     public void limitNewFiles(final LongSupplier mostBytes) {
-        // A log of one segment cannot be compacted, so it may always create a second segment.
+        // Do not limit a log of one segment: it cannot be compacted until it has a second segment.
         allocator
                 .roomToOverwrite()
                 .limitNewFiles(() -> segments.all().length > 1 ? mostBytes.getAsLong() : Long.MAX_VALUE);
@@ -266,7 +266,7 @@ public final class SegmentedLog implements LogStore {
         void make(long index) throws IOException;
     }
 
-    /** Runs a change under both locks, so that no other thread syncs or writes to a file that is being cut or removed. */
+    /** Runs a change under the force lock and the monitor of the append buffer, so no other thread syncs or writes a file meanwhile. */
     private void alone(final String action, final long index, final Change change) {
         final long stamp = forceLock.writeLock();
         try {
@@ -292,7 +292,7 @@ public final class SegmentedLog implements LogStore {
         cutWritten(segment, new SuffixCut(fromIndex, offset));
     }
 
-    /** Cuts a pinned segment and passes the pin to the append buffer. */
+    /** Removes entries from the end of a pinned segment. The append buffer then owns the pin. */
     private void cutWritten(final LogSegment segment, final SuffixCut cut) throws IOException {
         final int until = segment.written();
         cut.begin(segment);
@@ -343,7 +343,7 @@ public final class SegmentedLog implements LogStore {
     }
 
     /**
-     * Like {@link #reset}, but needs no disk space: it keeps the only file of an empty log. A crash may leave the first index unchanged.
+     * Like {@link #reset}, but needs no disk space: it reuses the only file of an empty log. A crash may leave the first index unchanged.
      */
     void restart(final long index, final long term) {
         alone("restart", index, baseIndex -> {

@@ -15,7 +15,7 @@ public interface IndexReportHandler {
 
     /**
      * Called when a connection to a peer is ready. Messages that are sent during this call are the first on the
-     * connection. Only the message with the origin of the log precedes them.
+     * connection. Only the message with the log's origin (its random id) precedes them.
      */
     void onPeerConnected(int peerId);
 

@@ -90,7 +90,7 @@ final class PeerIndexes implements Agent {
         return "peer-indexes";
     }
 
-    /** Writes new values to the file. Always returns 0 as the amount of work, because the write creates no further work. */
+    /** Writes new values to the file. Always returns 0 as the amount of work, so the thread may pause afterwards. */
     @Override
     public int doWork() {
         for (final HeldIndex peer : known) {

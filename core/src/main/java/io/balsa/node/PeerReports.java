@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>the zone of the sender, see {@link Zones}
  *   <li>the index up to which the sender's log is durable and committed. The receiver stores it in its {@link PeerIndexes}, and votes for
  *       no candidate whose log ends before that index: {@link Raft#onCommittedElsewhere}
- *   <li>how much of the log the receiver once had. The receiver can then detect lost entries before any node asks for its vote:
- *       {@link Raft#onRecalled}
+ *   <li>the highest index that the receiver has ever reported to the sender. The receiver can then detect lost entries before any node asks
+ *       for its vote: {@link Raft#onRecalled}
  *   <li>the newest command version that the sender can apply, see {@link CommandVersions}; a witness sends a special value instead
  * </ul>
  *
@@ -102,9 +102,9 @@ final class PeerReports implements IndexReportHandler {
             if (peer == null) {
                 continue;
             }
-            // Since the peer's report, this node may have received the log that the report refers to. Compare with the
-            // peer's origin at the time of the report. The peer's current origin is unknown while it is disconnected,
-            // and an unknown origin matches every origin.
+            // Store the reported index if this node has received the peer's log since the report. To check this, use
+            // the origin (the random id) that the peer's log had at the time of the report. The current origin is
+            // unknown while the peer is disconnected, and an unknown origin matches every origin.
             if (peer.heardOrigin == origins.numberOf(nodeId)) {
                 remember(peer);
             }
@@ -180,8 +180,9 @@ final class PeerReports implements IndexReportHandler {
     }
 
     /**
-     * Stores the index that the peer has reported. Call this only if the peer has the same log as this node. Otherwise, the peer could
-     * later be emptied, join this node's log, and be told an index of its former log. It would then not vote until it reaches that index.
+     * Stores the index that the peer has reported. Call this only if the peer has the same log as this node. Otherwise, the index belongs
+     * to another log. If the peer later restarted with an empty disk, this node would send that index back to it. The peer would then not
+     * vote until its new log reaches that index.
      */
     private static void remember(final Peer peer) {
         if (peer.heardIndex > peer.held.get()) {

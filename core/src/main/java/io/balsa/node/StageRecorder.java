@@ -75,7 +75,7 @@ final class StageRecorder {
                 clock, config.getInt(NodeSetting.STAGE_CAPACITY), config.getInt(NodeSetting.STAGE_EVERY));
     }
 
-    /** Returns the times that are always measured. */
+    /** Returns the commit times and apply times, which are measured even if this recorder is disabled. */
     ProgressTimes times() {
         return times;
     }
@@ -134,7 +134,7 @@ final class StageRecorder {
         }
         final long nowNs = clock.nanoTime();
         final long endNumber = numberAfter(untilIndex);
-        // Skip finished samples, because the other thread may be writing them to the file. A finished sample can reach
+        // Skip finished samples, because another thread may be writing them to the file. A finished sample can reach
         // another stage only if the cluster has a single voter. That voter may answer the client before it sends the
         // entry to its learners.
         long number = Math.max(numberAfter(reachedIndex[stage.ordinal()]), finished.getPlain());
@@ -150,7 +150,7 @@ final class StageRecorder {
         finish();
     }
 
-    /** Stops recording after a change of the role, because this node no longer knows the outcome of current commands. */
+    /** Stops recording after a change of the role, because this node no longer knows the outcome of commands in progress. */
     void abandon() {
         recording = false;
         times.abandon();

@@ -13,7 +13,7 @@ import java.io.IOException;
 public interface StateSnapshot extends AutoCloseable {
     /**
      * Writes the next bytes of the state, at most about 100 KB. Each call must be short, because the node can stop the snapshot only between two
-     * calls. Also, other work needs the same disk.
+     * calls.
      *
      * @return whether more bytes follow
      * @throws IOException if the sink throws it; the snapshot is then closed

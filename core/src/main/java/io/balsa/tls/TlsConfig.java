@@ -109,7 +109,8 @@ public final class TlsConfig {
     }
 
     /**
-     * Returns the default TLS settings for the clients of this process. They come from system properties: {@code balsa.tls.mode} and so on.
+     * Returns the default TLS settings for clients that run in this process. They come from system properties: {@code balsa.tls.mode} and
+     * so on.
      *
      * @throws IllegalArgumentException if a setting is missing or wrong; the message names it
      */

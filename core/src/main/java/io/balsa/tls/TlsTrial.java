@@ -34,7 +34,7 @@ final class TlsTrial {
     }
 
     /**
-     * Returns the certificate of this side.
+     * Runs the handshake, and returns the certificate that the SSL context presents.
      *
      * @throws IOException if the connection fails; the message says why
      */

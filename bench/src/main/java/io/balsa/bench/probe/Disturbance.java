@@ -8,7 +8,7 @@ package io.balsa.bench.probe;
  */
 public record Disturbance(double refusedShare, double othersShare) {
     /**
-     * Compares two readings.
+     * Computes the disturbance between two readings of the processor time.
      *
      * @param measuredNs processor time of the measured programs
      */

@@ -45,7 +45,7 @@ public record ComparisonRecord(
     /** The version that this program writes. */
     public static final int SCHEMA_VERSION = 1;
 
-    /** Returns a copy with another question. */
+    /** Returns a copy in which {@code question} is replaced. */
     ComparisonRecord asking(final Question other) {
         return new ComparisonRecord(
                 schemaVersion,
@@ -122,7 +122,7 @@ public record ComparisonRecord(
     }
 
     /**
-     * One arm.
+     * An arm: one of the two compared builds.
      *
      * @param name name of the arm in the records of its forks
      * @param label the name that the user sees: a branch, a commit, or the name of a baseline

@@ -22,7 +22,7 @@ final class FairOrder<T> {
         this.random = random;
     }
 
-    /** Returns the remaining participants in the order of the next round. */
+    /** Returns the participants that still take part, in the order of the next round. */
     List<T> next(final List<T> present) {
         final List<T> next = new ArrayList<>(isDrawn ? last : present);
         if (isDrawn) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 
 /**
- * Calculates how much one figure differs between commits. It uses only comparisons whose forks took turns.
+ * Calculates how much one measured value differs between commits. It uses only comparisons whose forks took turns.
  *
  * <p>The speed of a machine differs from day to day, so two commits cannot be compared by values from different days. But a comparison measures
  * both commits at the same time, so the ratio of their values does not depend on the day. The logarithm of this ratio is called the effect.
@@ -48,7 +48,7 @@ final class CommitChain {
 
     private record Link(String to, Effect effect) {}
 
-    /** Creates the chain from all points of a figure. */
+    /** Creates the chain from all measurements of one metric. */
     static CommitChain of(final List<Point> points) {
         final CommitChain chain = new CommitChain();
         for (final Point point : points) {

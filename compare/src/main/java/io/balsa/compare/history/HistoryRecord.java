@@ -54,7 +54,7 @@ public record HistoryRecord(
      * Another commit that was measured at the same time as the commit of this record, and how the two differ.
      *
      * @param commit full hash
-     * @param effects differences between the two commits, keyed by the name of the figure
+     * @param effects differences between the two commits, keyed by the name of the metric
      */
     public record Against(String commit, Map<String, Estimate> effects) {}
 

@@ -1,17 +1,17 @@
 package io.balsa.compare.verdict;
 
 /**
- * Selects the two ends of a confidence interval from a sorted list of estimates. For pairs, the list contains the averages of any two
- * differences (Walsh averages). For two samples, it contains all differences between their values. The distribution of the rank statistic
- * determines how many estimates are cut off at each end.
+ * Selects the two ends of a confidence interval from a sorted list of estimates. For paired values, each pair gives a difference, and the
+ * list contains the averages of any two differences (Walsh averages). For two independent samples, the list contains all differences
+ * between their values. The distribution of the rank statistic determines how many estimates are cut off at each end.
  */
 final class RankInterval {
     private RankInterval() {}
 
     /**
-     * Returns the index of the lower end among the sorted estimates, from 0.
+     * Returns the index of the interval's lower end in the sorted estimates, from 0.
      *
-     * @param distribution probability of each value of the statistic, from 0. The probability of the value 0 must be at most
+     * @param distribution probability of each value of the rank statistic, from 0. The probability of the value 0 must be at most
      *     {@code (1 - confidence) / 2}
      */
     static int rank(final double[] distribution, final double confidence) {

@@ -7,15 +7,14 @@ import java.util.stream.Stream;
 import org.apache.commons.statistics.descriptive.Median;
 
 /**
- * Describes how a fork reached its final speed. The description is based on the points at which its iterations become faster or slower, and
- * then keep the new speed. A level is such a lasting speed. The classification follows Barrett et al. 2017, "Virtual machine warmup blows
- * hot and cold".
+ * Describes how a fork reached its final speed. A fork is one run of a benchmark in its own JVM. A level is a speed that lasts for several
+ * iterations. The classification follows Barrett et al. 2017, "Virtual machine warmup blows hot and cold".
  *
  * @param kind type of the warm-up
  * @param settledAt index of the first iteration with the final level; counted from the first unmeasured iteration
  */
 public record WarmUp(Kind kind, int settledAt) {
-    /** Levels that differ by less than about two percent count as equal. */
+    /** Speeds that differ by less than about two percent count as equal. */
     private static final double SAME_LEVEL = Math.log(1.02);
 
     /** Types of warm-up. */

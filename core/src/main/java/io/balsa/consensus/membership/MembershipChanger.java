@@ -72,7 +72,8 @@ public final class MembershipChanger {
     }
 
     /**
-     * Ends a joint membership. The outgoing half is removed, and the voters in {@code learnersNext} become learners.
+     * Ends a joint membership. The outgoing half (the old set of voters) is removed, and the voters in {@code learnersNext} become
+     * learners.
      *
      * @throws MembershipRefusedException if the membership is not joint
      */
@@ -132,7 +133,7 @@ public final class MembershipChanger {
             }
         }
 
-        /** Adds a learner. A node that still votes in the outgoing half becomes a learner only when that half is removed. */
+        /** Adds a learner. A node that is still in the old set of voters becomes a learner only when the joint membership ends. */
         private void addLearner(final int nodeId) {
             if (NodeIds.contains(outgoing, nodeId)) {
                 learnersNext = NodeIds.with(learnersNext, nodeId);

@@ -44,7 +44,7 @@ final class LossList {
     private long entryCount;
     /** The sessions that are open in the recovered state or appear in later entries, by id. */
     private final SortedMap<Long, SessionSummary> sessions = new TreeMap<>();
-    /** The number of commands that are left out, by the id of their session. */
+    /** The number of commands that the recovered state does not contain, by the id of their session. */
     private final Map<Long, Long> leftOut = new HashMap<>();
 
     /** @param limit maximum number of entries to list */

@@ -63,7 +63,7 @@ public final class NodeProcess {
     private static final ReentrantLock STARTING = new ReentrantLock();
 
     static {
-        // On Ctrl-C, wait for a start in progress, and prevent further starts: this hook never releases the lock.
+        // On Ctrl-C, this hook waits for a node start in progress. It then keeps the lock, so no other node is started.
         Runtime.getRuntime().addShutdownHook(new Thread(STARTING::lock, "balsa-starts"));
     }
 

@@ -143,8 +143,8 @@ final class PeerAcceptor implements Consumer<SelectionKey> {
                 place = freePlace();
             }
         } catch (final IOException e) {
-            // For example, the process may have no file descriptors left. The connection stays in the backlog, so the
-            // selector would report it again immediately.
+            // For example, the process may have no file descriptors left. The connection stays in the backlog, so pause
+            // accepting. Otherwise the selector would report the connection again immediately.
             failure = e;
         }
         pause();

@@ -359,8 +359,8 @@ final class SnapshotKeeper {
         final long index = file.head().index();
         final long term = file.head().term();
         if (!raft.wantsSnapshot(index)) {
-            // DONE is also the right result while this snapshot is still being loaded. The leader sends no entries
-            // until it knows that the transfer has ended.
+            // Return DONE even if this snapshot is still being loaded, because the leader sends no entries until it
+            // knows that the transfer has ended.
             return Installation.DONE;
         }
         if (loader.isBusy()) {
@@ -373,21 +373,21 @@ final class SnapshotKeeper {
                 && index >= raft.status().baseIndex()
                 && raft.status().termAt(index) == term;
         if (!inLog && !log.canReset()) {
-            // The snapshot replaces the log with an empty log, which needs a new segment. Without space for that
-            // segment, the node would stop. Deleting old entries and older snapshots may free the space for it.
+            // Installing the snapshot needs a new segment for an empty log. There is no space for that segment, so the
+            // node would stop. Refuse for now, and delete old entries and older snapshots to free space.
             raft.onCompacted(log.compactPrefix(apply.appliedIndex() + 1) - 1);
             older.giveUp();
             return refuse(index, log.whyNoRoom());
         }
         if (index == refusedIndex && StateMemory.freeBytes() < file.head().chunkLength()) {
-            // There is still too little memory to read the file. Another attempt would make the JVM search for free
-            // memory, which blocks this thread for half a second.
+            // There is still too little memory to read the file. Do not try again yet: the JVM would search for free
+            // memory, and block this thread for half a second.
             return Installation.REFUSED;
         }
         final SnapshotReader snapshot;
         try {
-            // The file is opened before any data is deleted. Once it is open, it stays readable even if a newer
-            // snapshot replaces it.
+            // Open the snapshot file before the log is replaced. An open file stays readable even if a newer snapshot
+            // replaces it.
             snapshot = store.newReader(file);
         } catch (final StorageException e) {
             return refuse(index, String.valueOf(e.getMessage()));
@@ -404,7 +404,10 @@ final class SnapshotKeeper {
         return Installation.DONE;
     }
 
-    /** Removes the entries from an index on, so that none of them matches a snapshot. This is possible only while a leader is known. */
+    /**
+     * Removes the entries from an index on, so that the log no longer seems to contain the last entry of the received snapshot. This is
+     * possible only while a leader is known.
+     */
     private boolean tryRemoveEntriesFrom(final long index) {
         if (index > raft.lastIndex()) {
             return true;

@@ -35,7 +35,7 @@ public final class SnapshotWork {
     private final ParkingIdle idleStrategy;
 
     /**
-     * Creates both halves.
+     * Creates the parts for the consensus thread and for the snapshot thread.
      *
      * @param nodeIds returns the ids of this node and its peers
      * @param egress receives the answers to clients
@@ -115,7 +115,7 @@ public final class SnapshotWork {
         return index;
     }
 
-    /** Requests a snapshot with at least this index, as soon as there are new entries. */
+    /** Requests a snapshot with at least this index. The node waits until it has applied entries that its newest snapshot lacks. */
     public void want(final long minIndex) {
         keeper.want(minIndex);
     }

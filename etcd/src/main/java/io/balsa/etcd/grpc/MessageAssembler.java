@@ -26,8 +26,8 @@ final class MessageAssembler {
 
     /**
      * Number of bytes of the latest request that count against the memory limit. Only requests longer than one frame count. The bytes count
-     * until the next request or the end of the call, because the node keeps the request until it answers. For calls that wait, see
-     * {@link #age}.
+     * until the next request or the end of the call, because the node keeps the request until it answers. For calls that are expected to
+     * wait long, {@link #age} stops the counting earlier.
      */
     private int countedBytes;
 
@@ -77,8 +77,8 @@ final class MessageAssembler {
     }
 
     /**
-     * Stops counting the memory of a complete request after the given number of sweeps. By then, the gateway has passed the request to the
-     * store and no longer keeps it.
+     * Stops counting the memory of a complete request after the given number of sweeps (periodic checks of the stream). By then, the
+     * gateway has passed the request to the store and no longer keeps it.
      */
     void age(final int mostSweeps) {
         if (!isWithinMessage() && ++sweepsSinceComplete > mostSweeps) {

@@ -33,8 +33,8 @@ final class BalsaNode {
             // Turn snapshots off, so that a recovery must read and apply the whole log.
             config.set(NodeSetting.SNAPSHOT_ENTRIES, 0);
         } else {
-            // Keep the log short, so that it soon reuses its segment files. With the default settings, a node reuses
-            // files only after it has written several gigabytes.
+            // Keep the log short, so that the node soon reuses its segment files. With the default settings, a node
+            // reuses files only after it has written several gigabytes.
             config.set(NodeSetting.SNAPSHOT_LOG_BYTES, NodeSetting.SEGMENT_BYTES.defaultValue())
                     .set(NodeSetting.LOG_TAIL_ENTRIES, 0);
         }

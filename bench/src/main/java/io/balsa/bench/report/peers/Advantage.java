@@ -4,8 +4,8 @@ import io.balsa.compare.report.Format;
 import java.util.Arrays;
 
 /**
- * Balsa's advantage over another system (a peer) in one figure, such as the throughput. There is one ratio for each round in which this
- * figure was measured for both systems.
+ * Balsa's advantage over another system (a peer) in one metric, such as the throughput. There is one ratio for each round in which this
+ * metric was measured for both systems.
  *
  * @param ratios the ratios, ascending; above 1 if Balsa was better
  */
@@ -18,7 +18,7 @@ record Advantage(double[] ratios) {
         PEER,
         /** Balsa was better in some rounds, and the peer in others. */
         OPEN,
-        /** There is no round in which the figure was measured for both systems. */
+        /** There is no round in which the metric was measured for both systems. */
         UNKNOWN
     }
 

@@ -14,8 +14,8 @@ import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
 /**
- * The figures of a run by system, load and round. A load has no figures for a round in which it failed. For example, a load
- * fails if it does not reach its requested rate.
+ * The measured values of a run by system, load and round. A load has no values for a round in which it failed. For example, a load fails if
+ * it does not reach its requested rate.
  */
 final class PeerFigures {
     private final PeersRecord run;
@@ -37,7 +37,7 @@ final class PeerFigures {
         return titles;
     }
 
-    /** Returns the measured systems that Balsa can be compared with; empty if Balsa has no figures. */
+    /** Returns the measured systems that Balsa can be compared with; empty if Balsa was not measured. */
     List<String> peers() {
         if (!titles.containsKey(run.plan().balsa())) {
             return List.of();

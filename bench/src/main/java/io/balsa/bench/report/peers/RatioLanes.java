@@ -10,8 +10,8 @@ import java.util.stream.DoubleStream;
 
 /**
  * Draws the factor by which Balsa is better than each of the other systems. There is one horizontal line (a lane) for each
- * combination of a figure and another system. Each round is a dot on that line. All lanes share one axis, on which the ratio
- * 1 is marked.
+ * combination of a metric, such as the throughput, and another system. Each round is a dot on that line. All lanes share one axis, on which
+ * the ratio 1 is marked.
  */
 final class RatioLanes {
     private static final int LANE = 22;

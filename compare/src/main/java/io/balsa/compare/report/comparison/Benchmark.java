@@ -73,7 +73,10 @@ record Benchmark(
         return verdicts.isEmpty() ? null : verdicts.get(0);
     }
 
-    /** Estimates how many more seconds are needed to decide the unclear verdicts. Returns 0 if all verdicts are clear, or if the time is unknown. */
+    /**
+     * Estimates how many more seconds are needed to decide the unclear verdicts. Returns 0 if all verdicts are clear, or if no estimate is
+     * possible.
+     */
     double missingSeconds() {
         final int missingPairs = verdicts.stream()
                 .flatMap(verdict -> Optional.ofNullable(verdict.morePairs()).stream())
