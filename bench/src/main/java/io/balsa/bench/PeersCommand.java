@@ -55,7 +55,7 @@ final class PeersCommand implements Callable<Integer> {
     private static final int MOST_MEGABYTES = 16 << 10;
     private static final int STORE_CLIENTS = 100;
 
-    /** A million values of this length fit into etcd's default quota of 2 GiB. */
+    /** Maximum length of a value with {@code --etcd-api}. A million values of this length fit into etcd's default quota of 2 GiB. */
     private static final int MOST_VALUE_BYTES = 1 << 10;
 
     private static final List<StoreLoad> STORE_LOADS = List.of(

@@ -31,8 +31,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  *
  * <p>All fields are little endian. Sessions are in the order of eviction, so a loaded table evicts the same sessions as
- * the original table would. The size of the copy has the same limits as the table: {@code max reply bytes} and the
- * windows of the sessions.
+ * the original table would. The table limits its stored replies, so the size of the copy is limited, too.
  *
  * <p>Threading: created by the apply thread, then used by one other thread. Ownership: this object owns its memory.
  */
@@ -125,7 +124,7 @@ final class SessionImage implements AutoCloseable {
     }
 
     /**
-     * Replaces the sessions, their events and the clock with those of a snapshot.
+     * Replaces the sessions, their events and the replicated clock with those of a snapshot.
      *
      * @throws IllegalStateException if the bytes are not a valid table
      */

@@ -6,9 +6,9 @@ import java.util.function.LongFunction;
 /**
  * The users of sessions and connections.
  *
- * <p>The entry that opens a session may name an owner. The owner is the user in the client's certificate, or the empty string if the client
- * has no user. Only connections with the same user may use a session that has an owner. Any client may use a session without an owner. The
- * state machine sees no user for the commands of such a session.
+ * <p>The entry that opens a session may name an owner. The owner is the user name from the client's certificate, or the empty string if the
+ * client has no user. Only connections with the same user may use a session that has an owner. Any client may use a session without an
+ * owner. The state machine sees no user for the commands of such a session.
  *
  * <p>Older builds ignore the owner. So owners take effect only after the command version {@link StateMachine#usersSince} has become active.
  *

@@ -7,7 +7,7 @@ import io.balsa.log.Origin;
  * Identifies the log in an archive.
  *
  * @param clusterId id of the cluster
- * @param origin number of the log's {@link Origin}, 0 if not known
+ * @param origin the log's random id (see {@link Origin}), 0 if not known
  * @param stateMachine name of the state machine's class, empty if not known
  */
 public record ArchiveOwner(long clusterId, long origin, String stateMachine) {

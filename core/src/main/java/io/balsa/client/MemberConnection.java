@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberConnection implements AutoCloseable {
     /** Notifies the owner of this connection. */
     interface Listener {
-        /** Called when the leader, or a chosen node, has accepted the client. */
+        /** Called when the leader, or a node chosen for queries, has accepted the client. */
         void onFound();
 
         /** Called when the connection is lost or the node is no longer the leader. Requests sent to that node may be lost. */
@@ -68,7 +68,7 @@ final class MemberConnection implements AutoCloseable {
     }
 
     private static final long LISTEN_NS = 50_000_000L;
-    /** Pause between attempts to reach a chosen node; queries go to the leader meanwhile. */
+    /** Pause between attempts to reach a node chosen for queries. Queries go to the leader meanwhile. */
     private static final long SPARE_PAUSE_NS = 1_000_000_000L;
 
     private final ClientConfig config;
@@ -241,7 +241,7 @@ final class MemberConnection implements AutoCloseable {
         return String.valueOf(address);
     }
 
-    /** Returns how many times the leader, or a chosen node, was found. */
+    /** Returns how many times the leader, or a node chosen for queries, was found. */
     long found() {
         return found;
     }

@@ -64,7 +64,10 @@ final class MessageReader {
         }
     }
 
-    /** Makes room for an answer that is longer than the buffer. If there is no memory, the request ends without a response. */
+    /**
+     * Makes room for an answer that is longer than the buffer. If there is no memory, skips the answer's body, and reports the status
+     * {@code RESPONSE_TOO_LARGE} instead.
+     */
     private void makeRoom() throws IOException {
         try {
             received.reserve(largestFrame);

@@ -26,7 +26,7 @@ public final class SessionOpenPayload {
 
     /**
      * The initial limit for the size of a response, in bytes. It is valid until an entry contains another limit. It applies only to a log
-     * whose first entry contains an origin; the first release wrote no origin.
+     * whose first entry contains an origin (the log's random id). Balsa's first release wrote no origin.
      */
     public static final int FIRST_LIMIT = 64 << 10;
 

@@ -22,9 +22,8 @@ final class ElectionTimer {
     }
 
     /**
-     * Changes the minimum and maximum of the timeout, and draws a new timeout. A message from a leader restarts the period but keeps the
-     * timeout. So the old timeout could otherwise stay in use, although it is below the new minimum. That would break a lease that relies
-     * on the minimum.
+     * Changes the minimum and maximum of the timeout, and draws a new timeout. Without this draw, an old timeout below the new minimum
+     * could stay in use, because messages from a leader do not change the timeout. That would break a lease that relies on the minimum.
      */
     void configure(final int least, final int most) {
         leastTicks = least;

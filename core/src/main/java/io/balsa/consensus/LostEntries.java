@@ -97,7 +97,10 @@ final class LostEntries {
         return mayVote() && lastIndex >= committedElsewhereIndex;
     }
 
-    /** Ends the recovery if it is complete. Called before each change of the term, because step 2 depends on the current term. */
+    /**
+     * Ends the recovery if it is complete. Called before each change of the term, because step 2 of the recovery depends on the current
+     * term.
+     */
     void onTermEnd() {
         if (mayVote()) {
             voteFromIndex = 0;
@@ -111,8 +114,8 @@ final class LostEntries {
     }
 
     /**
-     * Handles the confirmation of a read. Only the answer to the last request ends step 1. While that request is pending, the leader can
-     * confirm the requests of other recovering nodes without an answer from this node.
+     * Handles the confirmation of a read. Only the answer to this node's last request ends step 1 of the recovery. While that request is
+     * pending, the leader can confirm the requests of other recovering nodes without an answer from this node.
      *
      * @param index highest index that the leader may have committed by counting earlier acknowledgements from this node
      */

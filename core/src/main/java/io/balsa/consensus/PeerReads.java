@@ -7,8 +7,9 @@ import io.balsa.consensus.progress.ProgressTracker;
  * The reads that followers have asked the leader to confirm (dissertation, 6.4). One slot per follower is sufficient, because the
  * confirmation of a read also confirms all earlier reads of that follower.
  *
- * <p>Each slot contains the reads that wait for a round and those in the current round. A request that arrives during a round waits for the
- * next round, because the commit index of the current round may be too old for that read.
+ * <p>The leader confirms reads in rounds: in each round, the voters confirm that it is still the leader. Each slot contains the reads that
+ * wait for a round and those in the current round. A request that arrives during a round waits for the next round, because the commit index
+ * of the current round may be too old for that read.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
@@ -34,7 +35,7 @@ final class PeerReads {
         slot.isWaitingForAll = unanimous;
     }
 
-    /** Returns whether a new round would include reads. */
+    /** Returns whether any follower's reads are ready for the next round of confirmation. */
     boolean isWaiting() {
         if (waitingCount == 0) {
             return false;

@@ -61,7 +61,7 @@ public interface DiskFile extends AutoCloseable {
         return new WrittenWord(this, position);
     }
 
-    /** Closes the file without syncing it. Its mappings and words stay valid. */
+    /** Closes the file without syncing it. Objects returned by {@code map} and {@code word} stay valid. */
     @Override
     void close() throws IOException;
 }

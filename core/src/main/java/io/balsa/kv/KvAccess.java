@@ -50,7 +50,7 @@ final class KvAccess {
     /**
      * Decides whether the current request may be executed. If the request contains a token, first unwraps the inner request.
      *
-     * @param certified the user in the client's certificate; used if there is no token; may be empty
+     * @param certified the user name from the client's certificate; used if there is no token; may be empty
      * @param version the active command version
      * @return {@link KvStatus#OK}, or the reason for the rejection
      */

@@ -8,8 +8,8 @@ import java.util.List;
  * Completes the result of a transaction whose records did not fit into one response.
  *
  * <p>An operation sees the changes of the operations before it, but not the changes of later operations. So the remaining records of an
- * operation are read from the history. They show the state directly after the earlier operations. Each put is one change, and each deleted
- * key is one change.
+ * operation are read from the store's history, as they were directly after the earlier operations. To find that point, this class counts
+ * changes: one for each put, and one for each deleted key.
  *
  * <p>The caller runs all {@link #reads} to their end, and then calls {@link #result}.
  *

@@ -70,14 +70,14 @@ public final class KvRead implements KvOperation {
         return this;
     }
 
-    /** Omits records whose last change was before {@code least} or after {@code most}. 0 means no bound. */
+    /** Omits records whose last change was before revision {@code least} or after revision {@code most}. 0 means no bound. */
     public KvRead modRevisions(final long least, final long most) {
         options[MIN_MOD_REVISION] = least;
         options[MAX_MOD_REVISION] = most;
         return this;
     }
 
-    /** Omits records that were created before {@code least} or after {@code most}. 0 means no bound. */
+    /** Omits records that were created before revision {@code least} or after revision {@code most}. 0 means no bound. */
     public KvRead createRevisions(final long least, final long most) {
         options[MIN_CREATE_REVISION] = least;
         options[MAX_CREATE_REVISION] = most;

@@ -201,7 +201,10 @@ public final class LogSyncAgent implements Agent {
         }
     }
 
-    /** Returns the last request that a new sync covers, or 0 after a failure or if a sync for that request has already started. */
+    /**
+     * Records the start of a sync, and returns the newest request, which this sync covers. Returns 0 if no sync may start: after a failure,
+     * or if a sync for that request has already started.
+     */
     private synchronized long begin(final long startNs) {
         // Read the requested sequence before the sync starts: the sync does not cover requests that arrive later.
         final long sequence = requestedSequence;

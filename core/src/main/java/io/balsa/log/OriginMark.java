@@ -13,8 +13,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The file {@code origin} in the data directory. It stores the committed {@link Origin} of the log, because the log may no longer contain
- * the entry with the origin.
+ * The file {@code origin} in the data directory. It stores the log's committed {@link Origin} (its random id). The origin is also in a log
+ * entry, but that entry may have been deleted.
  *
  * <p>Older releases ignore the file. They may leave the file of an earlier node in place when they create a new data directory. So the file
  * counts as empty if it is damaged, missing or belongs to another directory. The next write replaces it.
@@ -37,7 +37,7 @@ record OriginMark(Origin origin, boolean isAwaited) {
     static void prepare(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
         final Path path = pathIn(directory);
         if (disk.exists(path)) {
-            // Write the content again: it may only be in the page cache.
+            // Write the content again to make it durable. So far, it may be only in the page cache.
             write(disk, directory, identity, find(disk, path, identity));
         } else {
             create(disk, path, encode(NONE, identity));
@@ -65,7 +65,7 @@ record OriginMark(Origin origin, boolean isAwaited) {
         try (TwoSlotFile file = TwoSlotFile.openToRead(disk, path)) {
             final StoredRecord record = new StoredRecord();
             final MessageHeaderDecoder header = new MessageHeaderDecoder();
-            // If slot 0 is intact, it is at least as new as the last complete write.
+            // Use the first intact slot. An intact slot 0 is at least as new as the last complete write.
             for (int slot = 0; slot < TwoSlotFile.SLOTS; slot++) {
                 file.read(slot, record);
                 if (record.holds(OriginMarkDecoder.TEMPLATE_ID, header)) {

@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds runs of complete frames in memory, for {@link LogStore#map}.
+ * Finds ranges of consecutive, complete frames in memory, for {@link LogStore#map}.
  *
  * <p>The segment of the last range stays pinned until the next request, because the range is borrowed until then.
  *

@@ -49,13 +49,13 @@ final class StaleSectors {
     private final UnsafeBuffer page = new UnsafeBuffer(pageBytes);
     private final SectorChecksum checksum = new SectorChecksum();
 
-    /** Returns the end of the room for entries in a reused file. */
+    /** Returns the offset up to which a reused file can hold entries. The checksums are stored after this offset. */
     static int capacity(final int fileLength) {
         final int checksumBytes = fileLength / SegmentLayout.SECTOR_LENGTH * Integer.BYTES;
         return fileLength - BitUtil.align(checksumBytes, SegmentLayout.PAGE_LENGTH);
     }
 
-    /** Returns the end of the room for entries in a segment file, which is the end of the file unless it was reused. */
+    /** Returns the offset up to which a segment file can hold entries. This is the end of the file, unless the file was reused. */
     static int capacity(final DirectBuffer file) {
         if (file.capacity() < LogConfig.MIN_SEGMENT_BYTES) {
             return file.capacity();
@@ -113,7 +113,10 @@ final class StaleSectors {
         return true;
     }
 
-    /** Durably turns a file into a spare after all its checksums were stored. Afterwards, the caller only has to rename the file. */
+    /**
+     * Durably marks a file as ready for reuse. All its checksums must already be stored. Afterwards, the caller only has to rename the
+     * file.
+     */
     void seal(final DiskFile file, final int fileLength) throws IOException {
         final StoredRecord record = new StoredRecord();
         new ReusedFileEncoder()

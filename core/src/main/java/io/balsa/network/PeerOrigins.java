@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Raft treats two entries as equal if their index and term are equal. This is true within a cluster. But suppose that a majority was
  * started again with empty directories, while another member still has the old log. Both logs then have an entry 1 of term 1, with
- * different content. To distinguish them, each log has an {@link Origin}. A node sends its own origin first on each connection, and again if
- * it changes:
+ * different content. To distinguish them, each log has an {@link Origin}, a random id. A node sends its own origin first on each
+ * connection, and again if it changes:
  *
  * <pre>
  *   this node's     the peer's           relation
@@ -27,9 +27,8 @@ import org.jspecify.annotations.Nullable;
  *   not committed   another              OPEN       a normal conflict, which Raft resolves
  * </pre>
  *
- * <p>An origin is stored in a log entry. If two logs have different origins, they differ at the lower of the two origin
- * indexes, and at all later indexes. If both logs nevertheless have the same term at one of these indexes, they are
- * foreign to each other.
+ * <p>An origin is stored in a log entry. If two logs have different origins, the logs differ at the index of the earlier origin entry, and
+ * at all later indexes. If both logs nevertheless have the same term at such an index, they come from two starts of the cluster (FOREIGN).
  *
  * <p>In two cases an origin is unknown, and the logs are assumed to be the same. The peer may use a protocol version without origins. Or an
  * older release may have deleted the entry with the origin.
@@ -57,7 +56,10 @@ public final class PeerOrigins implements OriginRules {
         this.own = own;
     }
 
-    /** Returns a transport that sends this node's origin first, and sends nothing else to foreign nodes. */
+    /**
+     * Returns a transport that sends this node's origin before any other message. Nodes from another start of the cluster get only the
+     * origin.
+     */
     public Transport guard(final Transport transport, final int groupId) {
         return new OriginTransport(transport, groupId, own, this);
     }
@@ -206,9 +208,9 @@ public final class PeerOrigins implements OriginRules {
     }
 
     /**
-     * Returns whether both logs have the same index and term at an index where their entries must differ, because their
-     * origins differ. If the index is beyond this node's log, the last entry of this log is compared instead. If that
-     * entry has the given term, the core would wrongly assume that the peer has the same entry.
+     * Returns whether this node's log has the peer's term at an index where the two logs must differ because of their different origins. If
+     * the index is beyond this node's log, the last entry of this log is compared instead. If that entry has the given term, the core would
+     * wrongly assume that the peer has the same entry.
      */
     private boolean agreesWhereItCannot(final PeerOrigin peer, final long index, final long term) {
         final long heldIndex = Math.min(index, raft.lastIndex());

@@ -80,7 +80,8 @@ final class ChangeRequests {
         if (reason == null) {
             return administrators.isCurrent(raft.term()) ? null : delay(operation);
         }
-        // A new leader may not have applied the client's login yet. The client tries again.
+        // A new leader may not have applied the client's login yet. In that case, answer CHANGE_DELAYED, so that the
+        // client tries again.
         return new Outcome(
                 administrators.isCurrent(raft.term()) ? ResponseStatus.CHANGE_REFUSED : ResponseStatus.CHANGE_DELAYED,
                 reason);

@@ -104,8 +104,8 @@ final class ClientRequests implements IngressHandler {
     int startCycle() {
         final int count = clock.startCycle();
         if (clock.isBlocked()) {
-            // The log has no room for the time entry that would make a due timer expire. Treat this like a rejected
-            // write, so that another node becomes leader even if no client writes anything.
+            // A timer is due, but the log has no room for the entry that makes it expire. Mark the disk as full, as for
+            // a rejected write. So another node becomes leader even if no client writes anything.
             hasRoom(clock.entryBytes());
         }
         return count;

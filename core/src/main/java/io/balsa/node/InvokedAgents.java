@@ -9,8 +9,8 @@ import org.agrona.concurrent.AgentInvoker;
  * The agents of a node without threads ({@link ThreadingMode#INVOKER}). The owner of the node runs all of them together or each one
  * separately.
  *
- * <p>Threading: one thread runs the agents. Any thread may call {@link #runOutsideCycle} and {@link #close}. All threading modes use the
- * same error handlers. An agent that has ended does nothing.
+ * <p>Threading: one thread runs the agents. Any thread may call {@link #runOutsideCycle} and {@link #close}. An agent that has ended does
+ * nothing.
  */
 final class InvokedAgents implements AutoCloseable {
     private final AgentInvoker consensus;

@@ -115,7 +115,7 @@ final class ClusterService {
     }
 
     private ClusterMember message(final Member member, final boolean isLearner) {
-        // A witness serves no clients.
+        // A witness serves no clients, so it has no client address.
         final String address =
                 node.status().membership().isWitness(member.nodeId()) ? null : settings.addressOf(member);
         return new ClusterMember(

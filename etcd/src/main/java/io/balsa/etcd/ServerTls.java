@@ -60,8 +60,8 @@ final class ServerTls {
         final Path certificate = file(properties, CERTIFICATE);
         final Path key = file(properties, KEY);
         final boolean checksClients = properties.containsKey(AUTHORITIES);
-        // Without authorities, no client is asked for a certificate. Then it does not matter which authority the server
-        // trusts.
+        // If no certificate authorities are configured, no client is asked for a certificate. The server's own
+        // certificate is then only a placeholder for the authorities.
         final Path authorities = checksClients ? file(properties, AUTHORITIES) : certificate;
         try {
             return new ServerTls(

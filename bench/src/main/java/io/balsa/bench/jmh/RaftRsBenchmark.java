@@ -24,7 +24,7 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-// These benchmarks allocate. If the heap could grow, they would measure how fast the kernel provides pages.
+// Use a heap of fixed size. With a growing heap, these benchmarks would measure how fast the kernel provides memory.
 @Fork(jvmArgsAppend = {"-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch", "-XX:+UseSerialGC"})
 public class RaftRsBenchmark {
     private static final RaftConfig CONFIG = RaftConfig.builder(1).build();
@@ -40,7 +40,7 @@ public class RaftRsBenchmark {
 
         private Membership membership;
 
-        /** Selects the members: voters first. */
+        /** Creates the membership. The voters get the lowest node ids. */
         @Setup
         public void choose() {
             membership = membershipOf(members);
@@ -70,7 +70,7 @@ public class RaftRsBenchmark {
 
         private Membership membership;
 
-        /** Selects the members: voters first. */
+        /** Creates the membership. The voters get the lowest node ids. */
         @Setup
         public void choose() {
             membership = membershipOf(members);

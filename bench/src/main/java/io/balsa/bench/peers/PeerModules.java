@@ -39,7 +39,7 @@ public final class PeerModules {
     /**
      * Creates the list of modules below the project's root folder.
      *
-     * @param progress notified when a module is built
+     * @param progress receives a message before a module is built
      */
     public PeerModules(final Path home, final Consumer<String> progress) {
         this.home = home.toAbsolutePath().normalize();

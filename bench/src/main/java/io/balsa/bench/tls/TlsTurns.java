@@ -143,7 +143,7 @@ public final class TlsTurns implements AutoCloseable {
     public void close() {
         CloseHelper.quietCloseAll(loads.values());
         stopClusters();
-        // Later clients of this process must not use the deleted certificates.
+        // Clients that this process creates later must not use the deleted certificates.
         TlsConfig.KEYS.forEach(key -> System.clearProperty(TlsConfig.SYSTEM_PREFIX + key));
         Runtime.getRuntime().removeShutdownHook(hook);
     }

@@ -2,8 +2,8 @@ package io.balsa.bench.tune;
 
 /**
  * The effect of changing one factor, averaged over all settings of the other factors. An effect is the natural logarithm of a ratio: the
- * cost with the change, divided by the cost without it. 0 means no effect. A value below 0 is an improvement for every figure, including
- * the throughput.
+ * measured time with the change, divided by the time without it. 0 means no effect. A value below 0 is an improvement for every figure,
+ * including the throughput.
  *
  * @param factor name of the factor
  * @param before the factor's value in the profile

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param load load of each trial
  * @param screenError standard error of a setting's measured effect in the first step of the search, the screen
  * @param screenMargin noise threshold of the screen: a larger effect counts as real
- * @param winner winner of the race; null if there was none
- * @param verdicts verdicts of the confirmation, starting with the verdict on the objective; empty without a winner
+ * @param winner best combination of settings in the second step, the race; null if there was no winner
+ * @param verdicts verdicts of the third step, which measures the winner again. The verdict on the objective comes first. Empty without a
+ *     winner
  * @param promoted whether the winner is better than the profile; if so, it was written as a new profile
  * @param reasons reasons as text, starting with the decisive reason
  * @param written folder of the new profile; null if none was written

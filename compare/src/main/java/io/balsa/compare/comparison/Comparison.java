@@ -82,9 +82,9 @@ public final class Comparison {
     }
 
     /**
-     * Continues a comparison of the same two builds and judges all of its forks. Each repeated test is another chance of a false alarm, so
-     * the question is now tested with a lower error rate; see {@link io.balsa.compare.verdict.Question}. {@link Continuation} selects the
-     * benchmarks that run again.
+     * Continues a comparison of the same two builds and judges all of its forks. Each further judgement is another chance of a false alarm.
+     * So each one uses a lower error rate than the one before; see {@link io.balsa.compare.verdict.Question}. {@link Continuation} selects
+     * the benchmarks that run again.
      */
     public ComparisonRecord resume(final Arm armA, final Arm armB, final Progress progress)
             throws IOException, InterruptedException {

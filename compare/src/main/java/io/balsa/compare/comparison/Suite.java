@@ -80,7 +80,7 @@ public record Suite(Path home, Path jar, Environment environment) {
         return ManagementFactory.getRuntimeMXBean().getInputArguments();
     }
 
-    /** Returns the store with this machine's noise. */
+    /** Returns the store with recordings of this machine's noise: how much results vary when the code is the same. */
     public NoiseStore noise() {
         return new NoiseStore(results(), environment);
     }

@@ -92,7 +92,8 @@ public final class PressureProfiler implements InternalProfiler {
         final List<ScalarResult> results = new ArrayList<>();
         final long operations = Math.max(1, result.getMetadata().getAllOps());
         results.add(scalar(CPU, given.stream().mapToDouble(Schedule::ranNs).sum() / operations));
-        // Assume that the benchmark's threads are those that ran or were ready to run for the longest time.
+        // Sum only the first threads of the list, which ran or were ready to run for the longest time. They are assumed
+        // to be the benchmark's threads.
         results.add(scalar(
                 QUEUED,
                 given.stream()

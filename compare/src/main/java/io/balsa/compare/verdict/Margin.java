@@ -10,7 +10,7 @@ package io.balsa.compare.verdict;
  *     identical code
  */
 public record Margin(double change, double equality, int comparisons) {
-    /** Returns the margin of a question. */
+    /** Returns the margin (the accepted slowdown) that the given {@code Question} contains. */
     public static Margin of(final Question question) {
         return new Margin(question.margin(), question.margin(), 0);
     }

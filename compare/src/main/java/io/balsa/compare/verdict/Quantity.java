@@ -18,7 +18,7 @@ public interface Quantity {
         return logOf(other) - logOf(one);
     }
 
-    /** Returns the question with the margin for this quantity. */
+    /** Adapts the question's margin (the accepted slowdown) to this quantity. By default, returns the question unchanged. */
     default Question ask(final Question question) {
         return question;
     }

@@ -28,7 +28,7 @@ final class TailVerdicts {
         return verdicts;
     }
 
-    /** Judges successful forks against the forks of an earlier session. */
+    /** Judges successful forks against forks that ran at an earlier time, not in turns with them. */
     static List<Verdict> unpaired(
             final String key,
             final List<ForkRecord> armA,

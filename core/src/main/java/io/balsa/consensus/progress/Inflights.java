@@ -4,7 +4,8 @@ package io.balsa.consensus.progress;
  * The append messages that were sent to a follower and not acknowledged yet. Their number and their bytes are limited. The last message may
  * exceed the byte limit.
  *
- * <p>Threading: the owner of the core. The ring buffer grows only if necessary, because most groups of a process may be idle.
+ * <p>Threading: the owner of the core. The ring buffer grows only if necessary, to save memory: a process may run many Raft groups, most of
+ * them idle.
  */
 final class Inflights {
     private static final long[] NONE = new long[0];

@@ -237,7 +237,7 @@ final class SlottedPage {
         updateHeads(page);
     }
 
-    /** Computes the shared prefix, and sets all heads. */
+    /** Computes the prefix that all keys share, and sets the head of each slot: the eight key bytes after this prefix. */
     private static void updateHeads(final UnsafeBuffer page) {
         final int count = count(page);
         if (count == 0) {
@@ -267,8 +267,8 @@ final class SlottedPage {
             final int headEnd) {
         final int slotLength = keyLength(page, slot);
         if (Math.min(slotLength, length) <= headEnd) {
-            // The head of the shorter key is padded with zeros. As the heads are equal, the longer key starts with the
-            // shorter one.
+            // The shorter key ends within its head, and the heads are equal. So the longer key starts with the shorter
+            // one, and the lengths decide the order.
             return Integer.compare(slotLength, length);
         }
         return KeyOrder.compare(

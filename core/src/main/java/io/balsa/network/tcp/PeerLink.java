@@ -51,7 +51,7 @@ final class PeerLink implements Consumer<SelectionKey> {
     private @Nullable SocketChannel channel;
     private @Nullable SelectionKey key;
     private int version;
-    /** Why the connection was closed; null after the handler has been told. */
+    /** Why the connection was closed. Null if there is no closed connection to report to the handler. */
     private @Nullable String lossReason;
 
     private boolean wasConnected;

@@ -127,7 +127,7 @@ final class SendQueue {
         try {
             written = (int) (count == 1 ? channel.write(gathered[0]) : channel.write(gathered, 0, count));
         } finally {
-            // The body is borrowed. A reference to it in this array would keep a log segment in memory.
+            // Clear the array. The body is only borrowed, and a reference to it could keep a log segment in memory.
             gathered[0] = nothing;
             gathered[1] = nothing;
             gathered[2] = nothing;
@@ -147,7 +147,10 @@ final class SendQueue {
         return wrapped(head + length);
     }
 
-    /** Converts a position to an offset. The position must be less than twice the capacity. */
+    /**
+     * Converts a position that may be beyond the end of the ring to an offset in the ring. The position must be less than twice the
+     * capacity.
+     */
     private int wrapped(final int position) {
         return position >= capacity ? position - capacity : position;
     }

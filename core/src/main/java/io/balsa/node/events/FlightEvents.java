@@ -20,7 +20,7 @@ public final class FlightEvents {
     /** A pause of at least this length counts as a stall. Such a pause can delay heartbeats. */
     public static final long STALL_NS = 100_000_000L;
 
-    /** A custom Java runtime, such as one built with jlink, may not contain the recorder. */
+    /** Whether this Java runtime contains the Flight Recorder. A custom runtime, such as one built with jlink, may lack it. */
     private static final boolean IS_AVAILABLE =
             ModuleLayer.boot().findModule("jdk.jfr").isPresent();
 

@@ -107,7 +107,7 @@ final class SnapshotReads implements Agent {
         return count;
     }
 
-    /** Sends a part, or the reason why the client is not allowed to read it. */
+    /** Sends a part of a file, or the reason why the client may not read it. Returns false if the egress ring is full. */
     private boolean isAnswered(final Answer answer, final AdministratorCheck administrators) {
         final Request request = answer.request();
         final String refusal = administrators.whyNot(request.connectionId(), request.credentials());

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * be compacted.
  *
  * <ul>
- *   <li>The next snapshot is due before the log has used the space. The node assumes that the state grows by at most as many bytes as the
- *       log does. The log may use half of the space that the snapshot does not need. The other half is kept for the entries that arrive
- *       while the snapshot is written.
- *   <li>If the log grows faster than that, or if other programs use the space, the log is not allowed to create a new file. But it may
- *       always create its second file, because a log with one file cannot be compacted.
+ *   <li>The node starts the next snapshot before the log has used that space. The node assumes that the state grows by at most as many
+ *       bytes as the log does. The log may use half of the space that the snapshot does not need. The other half is kept for the entries
+ *       that arrive while the snapshot is written.
+ *   <li>If the log grows beyond these limits, or if other programs use the space, the log is not allowed to create a new file. But the log
+ *       may always create its second file, because a log with one file cannot be compacted.
  * </ul>
  *
  * <p>Space is reserved only if the disk has had room for a second snapshot at some time since the last snapshot. The second snapshot is
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotSpace implements Agent {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     /**
-     * Low disk space triggers a snapshot only after the log has grown by the length of the last snapshot divided by this number.
+     * Low disk space triggers a snapshot only after the log has grown by a minimum: the last snapshot's length divided by this number.
      * Without this minimum, a node with a nearly full disk would write snapshots all the time.
      */
     private static final int LEAST_PART = 4;
@@ -51,8 +51,8 @@ final class SnapshotSpace implements Agent {
     private final LongSupplier stateIndex;
     private long lookedNs;
     /**
-     * The newest snapshot at the last check of the free space. {@code isPossible} tells whether the disk has had room for a second snapshot
-     * at any time since this newest snapshot was taken.
+     * The snapshot that was the newest one when the free space was last checked. {@code isPossible} tells whether the disk has had room for
+     * a second snapshot at any time since this snapshot was taken.
      */
     private volatile @Nullable SnapshotFile last;
 
@@ -114,7 +114,7 @@ final class SnapshotSpace implements Agent {
         return "snapshot-space";
     }
 
-    /** Reads the free space. Always returns 0 as the amount of work, because this creates no further work. */
+    /** Reads the free space. Always returns 0, so that this check does not keep the thread from sleeping. */
     @Override
     public int doWork() {
         writtenBytes = writer.writtenBytes();

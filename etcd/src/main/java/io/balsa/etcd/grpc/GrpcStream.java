@@ -86,7 +86,7 @@ public final class GrpcStream {
 
     private boolean isStarted;
 
-    /** Number of sweeps since the stream last made progress. Only sweeps during a memory shortage are counted. */
+    /** Number of calls of {@code sweep} since the stream last made progress. Only calls during a memory shortage are counted. */
     private int stillSweeps;
 
     private boolean isLongWaitExpected;
@@ -140,8 +140,9 @@ public final class GrpcStream {
     }
 
     /**
-     * Declares that the call may last for an unlimited time, and does not keep a long request in memory. The call then ends at the deadline
-     * of its client. Other calls end soon anyway, so they need no timer. Call this method at most once, on the thread of the connection.
+     * Declares that the call may last for an unlimited time, and that its handler keeps no long request in memory. Starts a timer that ends
+     * the call at the client's deadline, if there is one. Other calls end soon anyway, so they need no timer. Call this method at most
+     * once, on the thread of the connection.
      *
      * @throws io.grpc.StatusRuntimeException if the deadline is malformed
      */
@@ -164,13 +165,14 @@ public final class GrpcStream {
             return true;
         }
         isReadyAwaited = true;
-        // Check again: the thread of the connection may have sent everything before it saw isReadyAwaited.
+        // Check again: the thread of the connection may have sent everything before it saw isReadyAwaited. That thread
+        // would then not call onReady.
         return hasRoom(bytes);
     }
 
     /**
-     * Returns whether there is memory for an answer. If the client can receive the answer at once, the answer may use the reserve above the
-     * normal limit. So stalled clients do not delay other clients.
+     * Returns whether there is memory for an answer. If the client can receive the answer at once, the answer may also use reserve memory
+     * above the normal limit. So stalled clients that fill the normal memory do not delay other clients.
      */
     private boolean hasRoom(final long bytes) {
         final long unsent = unsentBytes.get();
@@ -226,7 +228,7 @@ public final class GrpcStream {
         }
     }
 
-    /** The client accepts more bytes on this stream. */
+    /** Called when the client has increased the flow-control window of this stream. */
     void widen(final int bytes) {
         addedWindowBytes.addAndGet(bytes);
         if (windowBytes() > Integer.MAX_VALUE) {
@@ -282,8 +284,8 @@ public final class GrpcStream {
         if (stillSweeps > MOST_STILL_SWEEPS) {
             reset(Http2Error.INTERNAL_ERROR);
         } else {
-            // If there is still no memory for an answer, tellIfReady marks the memory as full, so the server runs
-            // another sweep.
+            // If there is still no memory for an answer, tellIfReady marks the memory as full. The server then runs
+            // another sweep, which checks this stream again.
             tellIfReady();
         }
     }

@@ -6,16 +6,16 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Overrides the number, name or sign of a record component. By default, the number of a field is the position of its component, starting at
- * 1. The default name is the name of the component in snake case.
+ * Overrides the protobuf field number or name of a record component, or marks it as unsigned. By default, the number of a field is the
+ * position of its component, starting at 1. The default name is the name of the component in snake case.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Field {
-    /** Number of the field; 0 for the position of the component. */
+    /** Number of the field. With 0, the number is the position of the component in its record. */
     int number() default 0;
 
-    /** Name of the field in JSON; empty for the name of the component in snake case. */
+    /** Name of the field in JSON. If empty, the name of the component is used, in snake case. */
     String name() default "";
 
     /** Whether a {@code long} is unsigned. This matters only for JSON. */

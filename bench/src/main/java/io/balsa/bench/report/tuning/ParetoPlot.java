@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plots one figure of all candidates against another figure. A line connects the candidates that no other candidate beats in both figures.
- * A candidate has a filled mark if no other candidate beats it in all three figures (throughput, p99.9 and processor time). The unchanged
+ * Plots one metric of all candidates against another metric. A line connects the candidates that no other candidate beats in both metrics.
+ * A candidate has a filled mark if no other candidate beats it in all three metrics (throughput, p99.9 and processor time). The unchanged
  * profile and the winner have labels.
  */
 final class ParetoPlot {
@@ -80,7 +80,7 @@ final class ParetoPlot {
         return svg;
     }
 
-    /** Draws the line through the best points. Along this line, one figure improves only if the other gets worse. */
+    /** Draws the line through the best points. Along this line, one metric improves only if the other gets worse. */
     private void front(final Svg svg) {
         final List<Point> candidates = points.candidates();
         final boolean[] isOn = ParetoFront.of(candidates.stream()
