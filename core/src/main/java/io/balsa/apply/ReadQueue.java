@@ -111,8 +111,8 @@ public final class ReadQueue {
     }
 
     /**
-     * Adds a request for events. The request waits like a query. After this wait, the node knows the session and all events that the client
-     * has seen.
+     * Adds a request for events. The request waits like a query. The wait ensures that this node has the session, and all events that the
+     * client has already received.
      *
      * @param buffer contains the id of the session and the number of the last event that the client has, as two little-endian longs
      * @return false if the queue is full
@@ -296,8 +296,8 @@ public final class ReadQueue {
     }
 
     /**
-     * Writes the outcome into all pending records up to a read id. It visits each record once, so the total cost does not depend on how
-     * often this method is called.
+     * Writes the outcome into all pending records up to a read id. It continues where the previous call stopped, so frequent calls cost
+     * little.
      */
     private void settle(final long readId, final long outcome) {
         final long end = tail.getPlain();

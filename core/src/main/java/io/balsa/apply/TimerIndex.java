@@ -3,7 +3,8 @@ package io.balsa.apply;
 import java.util.Arrays;
 
 /**
- * A hash table that maps the id of a timer to its place in {@link TimerBuckets}. Places whose ids have the same hash are linked in a chain.
+ * A hash table that maps the id of a timer to its place (its position in {@link TimerBuckets}). Places whose ids have the same hash are
+ * linked in a chain.
  *
  * <p>With a million timers, cache misses are the main cost of a timer. So this table differs from Agrona's maps in
  * three ways. It is small, because it stores no ids. It keeps consecutive ids next to each other in memory, because ids
@@ -21,9 +22,9 @@ final class TimerIndex {
     private final TimerBuckets buckets;
     /** The table has 2^bits chains. The number of timers is at most half the number of chains. */
     private int bits = INITIAL_BITS;
-    /** For each chain, its first place. */
+    /** For each hash chain, the place of its first timer. */
     private int[] heads = emptyChains(INITIAL_BITS);
-    /** For each place, the next one in its chain. */
+    /** For the place of each timer, the place of the next timer in the same hash chain. */
     private int[] next = new int[1 << INITIAL_BITS];
 
     private int size;
@@ -39,7 +40,7 @@ final class TimerIndex {
         return size;
     }
 
-    /** Returns the place of an id, or {@link TimerBuckets#NONE}. */
+    /** Returns the place of the timer with this id, or {@link TimerBuckets#NONE}. */
     int get(final long id) {
         int place = heads[chainOf(id)];
         while (place != NONE && buckets.idAt(place) != id) {
@@ -100,9 +101,9 @@ final class TimerIndex {
     }
 
     /**
-     * Returns the chain of an id. Fibonacci hashing of the high bits gives an offset, and the low bits are added to it.
-     * When the high bits of a counter increase by one, the offset moves by 38% of the table's length. At most half of
-     * the table is used, so consecutive ids never share a chain.
+     * Returns the chain of an id. Fibonacci hashing of the id's high bits gives an offset, and the low bits are added to that offset. When
+     * the high bits increase by one, the offset moves by 38% of the table's length. At most half of the table is used, so consecutive ids
+     * never share a chain.
      */
     private int chainOf(final long id) {
         final long offset = ((id >>> bits) * GOLDEN_SECTION) >>> (Long.SIZE - bits);

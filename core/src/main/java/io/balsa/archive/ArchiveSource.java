@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * of the archiver.
  */
 public interface ArchiveSource {
-    /** Returns the identity of the log. Its origin is 0 until the node knows that the origin is committed. */
+    /** Returns the identity of the log. The log's origin (its random id) is 0 until the node knows that the origin is committed. */
     ArchiveOwner owner();
 
     /** Returns the index of the last applied entry. */

@@ -39,7 +39,9 @@ import org.agrona.collections.MutableReference;
  */
 public final class ArchiveBackup {
     private static final long NO_LIMIT = Long.MAX_VALUE;
-    /** Maximum delay from the last time at which the archive was known to be up to date to a requested time. A later time is rejected. */
+    /**
+     * Limits how far a requested time may be after the last time at which the archive was known to be up to date. Later times are rejected.
+     */
     private static final long MOST_DOUBT_MS = 5_000;
 
     private final Disk disk;

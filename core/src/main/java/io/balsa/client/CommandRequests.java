@@ -140,8 +140,8 @@ final class CommandRequests {
 
     /**
      * Returns how many commands may be sent and unanswered. A command that follows an abandoned command waits until all earlier commands
-     * have a result. Only then can its frame tell the nodes that the abandoned command is finished (the acknowledged sequence). After that,
-     * no node applies the abandoned command.
+     * have a result. Only then can its frame acknowledge the sequence of the abandoned command. After that acknowledgement, no node applies
+     * the abandoned command.
      */
     private int mostSent() {
         return requests.oldest() < lastAbandoned ? requests.leadingCount() : Integer.MAX_VALUE;
@@ -164,7 +164,7 @@ final class CommandRequests {
         }
         if (sessionId == NO_SESSION && leader.isUp() && nowNs - askAtNs >= 0) {
             // A leader that cannot commit never answers the first request for a session, but rejects later requests. So
-            // the client repeats the request with the same id, and accepts the first answer that arrives.
+            // the client repeats the request with the same correlation id, and accepts the first answer that arrives.
             openCorrelationId -= isSessionAsked ? 0 : 1;
             isSessionAsked |= encoder.sessionOpen(leader.sendBuffer(), openCorrelationId);
             askAtNs = nowNs + (isSessionAsked ? REPEAT_NS : ASK_AGAIN_NS);
@@ -200,16 +200,16 @@ final class CommandRequests {
     /**
      * Called when a leader was found. The client then sends all unanswered commands to this leader.
      *
-     * <p>If the origin of the leader's log has changed, all nodes have restarted without their data. The client must
-     * then drop its session. A session id is the index of a log entry, so the new cluster may give the same id to
-     * another client. If both clients used the id, answers would go to the wrong client, and commands would be lost.
+     * <p>If the origin (the random id) of the leader's log has changed, all nodes have restarted without their data. The client must then
+     * drop its session. A session id is the index of a log entry, so the new cluster may give the same id to another client. If both
+     * clients used the id, answers would go to the wrong client, and commands would be lost.
      */
     void onLeaderFound() {
         final long logOrigin = leader.logOrigin();
         if (logOrigin != sessionOrigin && logOrigin != 0 && sessionOrigin != 0) {
             sessionId = NO_SESSION;
         } else if (sessionOrigin == 0) {
-            // The session was opened before the log got an origin, for example because the cluster was upgraded.
+            // The session was opened before the log got its origin (a random id), for example before an upgrade.
             sessionOrigin = logOrigin;
         }
         requests.rewind(leader.sendBuffer());
@@ -334,8 +334,8 @@ final class CommandRequests {
     }
 
     /**
-     * Fails a command that the client does not send again. The status means "not applied" only if that is certain. Otherwise it is
-     * "unknown", because a node that received the command earlier may have applied it.
+     * Fails a command that the client does not send again. Reports the status {@code hadNoEffect} if the command was certainly not applied.
+     * Otherwise reports {@code OUTCOME_UNKNOWN}.
      */
     private void giveUp(final long sequence, final ResponseStatus hadNoEffect) {
         if (isInDoubt(sequence)) {

@@ -24,8 +24,8 @@ final class LeaderSearch {
     private static final long MAX_PAUSE_NS = 50_000_000L;
 
     /**
-     * Number of timeouts after which the connect timeout doubles. It is more than two, because a single leader that
-     * hangs can cause two timeouts. Those two must not slow down the search for the next leader.
+     * Number of timed-out attempts after which the connect timeout doubles. It is more than two, because a single leader that hangs can
+     * make two attempts time out. That must not slow down the search for the next leader.
      */
     private static final int LATE_PER_DOUBLING = 3;
 

@@ -13,8 +13,8 @@ package io.balsa.client;
  */
 final class QueryWindow {
     /**
-     * Limit for the bytes of all expected answers: a quarter of the node's buffer space for one client. The margin is needed because the
-     * node may use only half of each buffer if answers are long.
+     * Limit for the bytes of all expected answers: a quarter of the node's buffer space for one client. The limit is that low because, with
+     * long answers, half of each buffer may stay unused.
      */
     private static final int ANSWER_BYTES = 4 << 20;
 

@@ -71,8 +71,8 @@ final class LeadershipTransfer {
             remember(targetId, false);
             targetId = 0;
         }
-        // An earlier transfer may still be waiting until the next leader is known. Count that transfer as failed. If
-        // the target did not win the election, this node may never hear of a leader.
+        // An earlier transfer may still be waiting until the next leader is known. Count that transfer as failed,
+        // because it could otherwise wait forever if its target did not win the election.
         onLeaderKnown(0);
     }
 
@@ -100,7 +100,7 @@ final class LeadershipTransfer {
         targetId = 0;
     }
 
-    /** Handles a new leader. If {@code leaderId} is 0, the transfer counts as failed. */
+    /** Ends the transfer for which this node gave up leadership. The transfer was successful if {@code leaderId} is its target. */
     void onLeaderKnown(final int leaderId) {
         if (deposedForId != 0) {
             remember(deposedForId, leaderId == deposedForId);

@@ -84,7 +84,7 @@ public final class Raft implements RaftInput {
         return isLeader() ? roles.leader().propose(entryCount, bytes) : Refusal.NOT_LEADER;
     }
 
-    /** Same as {@link #propose(int, long)}, for entries whose bytes do not count toward the limit. */
+    /** Same as {@link #propose(int, long)}, for entries that do not count toward {@code maxUncommittedBytes}. */
     public long propose(final int entryCount) {
         return propose(entryCount, 0);
     }
@@ -138,9 +138,7 @@ public final class Raft implements RaftInput {
         return isLeader() ? roles.leader().transferTo(targetId, false) : Refusal.NOT_LEADER;
     }
 
-    /**
-     * Like {@link #transferLeadership}, but the target does not need the last entries, which this leader cannot commit. They are then lost.
-     */
+    /** Like {@link #transferLeadership}, but the target may lack the last entries, which this leader cannot commit. They may be lost. */
     public int transferWithoutTail(final int targetId) {
         return isLeader() ? roles.leader().transferTo(targetId, true) : Refusal.NOT_LEADER;
     }
@@ -398,7 +396,7 @@ public final class Raft implements RaftInput {
         roles.onTimeoutNow(from, term);
     }
 
-    /** Removes entries from an index on, because the leader has other entries of the same term. Returns false if the term is outdated. */
+    /** Removes the entries from {@code fromIndex} on, even if their terms match the leader's. Returns false if {@code term} is outdated. */
     public boolean discardEntries(final int from, final long term, final long fromIndex) {
         return roles.onOtherEntries(from, term, fromIndex);
     }

@@ -157,12 +157,18 @@ public record RaftConfig(
             seed = from.seed;
         }
 
-        /** Sets the election timeout and the heartbeat interval, in ticks. The timeout is drawn from [election, 2 × election). */
+        /**
+         * Sets the election timeout and the heartbeat interval, in ticks. The election timeout is a random value in [election, 2 ×
+         * election).
+         */
         public Builder ticks(final int election, final int heartbeat) {
             return ticks(election, 2 * election, heartbeat);
         }
 
-        /** Sets the election timeout and the heartbeat interval, in ticks. The timeout is drawn from [election, maxElection). */
+        /**
+         * Sets the election timeout and the heartbeat interval, in ticks. The election timeout is a random value in [election,
+         * maxElection).
+         */
         public Builder ticks(final int election, final int maxElection, final int heartbeat) {
             electionTicks = election;
             maxElectionTicks = maxElection;

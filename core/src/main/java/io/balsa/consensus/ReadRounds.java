@@ -49,7 +49,7 @@ final class ReadRounds {
         return newest;
     }
 
-    /** Forgets the start times of all rounds so far. So their answers give no lease, even if they arrive later. */
+    /** Forgets the start times of all rounds so far. Answers to these rounds then neither start nor extend a lease. */
     void forgetTimes() {
         for (int i = 0; i < beganNs.length; i++) {
             beganNs[i] = NEVER;

@@ -10,7 +10,10 @@ import org.agrona.concurrent.NanoClock;
  * <p>Threading: one owner.
  */
 final class RecentRoom implements LongSupplier {
-    /** How long a value is cached, in nanoseconds. Other programs can write only a few megabytes in this time. */
+    /**
+     * How long a value is cached, in nanoseconds. The value stays nearly correct, because other programs can write only a few megabytes in
+     * this time.
+     */
     static final long GOOD_NS = 10_000_000L;
 
     private final LongSupplier room;

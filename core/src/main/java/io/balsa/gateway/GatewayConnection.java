@@ -49,8 +49,8 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     static final long NO_SESSION = 0;
 
     /**
-     * Maximum memory for the answers that a client has not read yet. One buffer is always allowed. The answers to a thousand requests can come at
-     * once, and the client needs time to read them.
+     * Maximum memory for the answers that a client has not read yet. A client always gets one send buffer, even if that buffer is larger.
+     * The limit is high because the answers to a thousand requests can be ready at once.
      */
     private static final int MOST_UNREAD_BYTES = 16 << 20;
 
@@ -224,7 +224,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     /** Writes as much as the link accepts. Any remaining bytes are written later, when the link is writable again. */
     void flush() throws IOException {
         final Link current = Objects.requireNonNull(link);
-        // A link that was full accepts more bytes only after the client has read some.
+        // Detect whether the client still reads: a full link accepts more bytes only after the client has read some.
         final boolean isLookingForProgress = state == State.ENDING && writePending;
         final long unsentBytes = isLookingForProgress ? unsentBytes() : 0;
         final boolean done = send(current);
@@ -290,7 +290,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return isNew;
     }
 
-    /** Lets the client ask for the status until its hello timeout expires. */
+    /** Lets the client ask only for the node's status, until the timeout for the client's hello expires. */
     void visit() {
         state = State.VISITING;
     }

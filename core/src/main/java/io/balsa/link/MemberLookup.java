@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberLookup {
     /**
-     * Number of spellings per name, a power of two. The limit keeps Java's cache small if an application tells Java to cache every name
-     * forever.
+     * Number of spellings (variants in upper and lower case) per host name, a power of two. The limit keeps Java's cache small if an
+     * application tells Java to cache every name forever.
      */
     static final int MAX_SPELLINGS = 1024;
 
@@ -31,7 +31,7 @@ public final class MemberLookup {
     private final Runnable onDone;
     private final Executor threads;
     private final Map<MemberAddress, CompletableFuture<InetSocketAddress>> lookups = new HashMap<>();
-    /** For each member whose last connection failed, the spelling for the next lookup. */
+    /** For each member whose last connection failed, the spelling of its host name for the next lookup. */
     private final Map<MemberAddress, MemberAddress> spellings = new HashMap<>();
 
     /**

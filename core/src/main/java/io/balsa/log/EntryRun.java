@@ -25,8 +25,8 @@ public final class EntryRun {
 
     /**
      * @param previousTerm term of the entry before the first one. If that term is lost through damage, pass the term of the first entry.
-     * This is safe: if the previous entry has that term in another log, then the same leader created it and the first entry of this
-     * run
+     *     This is safe: if the previous entry has that term in another log, then one leader has created both that entry and the first entry
+     *     of this run
      */
     EntryRun(final Path file, final long previousTerm) {
         this.file = file;

@@ -116,7 +116,7 @@ public final class LogSalvage implements EntryConsumer {
             }
             return length;
         } catch (final NoSuchFileException e) {
-            // A running node has removed the segment.
+            // Skip the segment: a running node has removed it.
             return 0;
         } catch (final IOException e) {
             throw StorageException.of("segment cannot be read", file, e);

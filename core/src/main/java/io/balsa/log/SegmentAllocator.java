@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * cause is not a full disk.
  *
  * <p>Entries that are appended together go into the same segment. Such a group is a single entry, or all entries of a message. The caller
- * first checks that there is room for them. If the group is longer than a segment, the next segment and all later ones become longer. A
- * spare that is too short is replaced by a rename, so the file named by the manifest always exists.
+ * first checks that there is room for them. If the group is longer than a segment, the next segment and all later ones become longer. If
+ * the spare is too short, a longer file replaces it in one rename. So the file that the manifest names always exists.
  *
  * <p>Threading: safe for all threads. The {@link SegmentAgent} calls {@link #step}, and the appender calls the other methods.
  */
@@ -49,19 +49,19 @@ final class SegmentAllocator {
     private final RetiredSegments retired;
     private final RoomToOverwrite roomToOverwrite;
     private final StaleSectors stale = new StaleSectors();
-    /** Length of the spare in bytes. It differs from {@link #usualBytes} only if the spare uses a file that was kept after a cut. */
+    /** Length of the spare in bytes. It differs from {@link #usualBytes} only if the spare uses a file that {@link #remove} has kept. */
     private volatile int segmentBytes;
 
     private int usualBytes;
     private long nextSequence;
     private volatile @Nullable LogSegment spare;
-    /** The last spare that was handed to the log, or null after a cut: see {@link #isNextAllowed}. */
+    /** The last spare that was handed to the log, or null after a call of {@code cut}. See {@link #isNextAllowed}. */
     private volatile @Nullable LogSegment taken;
 
     private @Nullable DiskFile unfinished;
-    /** Whether the unfinished file is a reused one. */
+    /** Whether the unfinished spare reuses the file of an old segment. */
     private boolean isReused;
-    /** Whether the unfinished file was kept from a cut, and so already has its disk space; see {@link #remove}. */
+    /** Whether the unfinished spare uses a file that {@link #remove} has kept. That file already has its disk space. */
     private boolean isKeptFromCut;
 
     private volatile int laidBytes;
@@ -142,8 +142,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Returns whether another file may be created: only the last file may be without a header. The caller cannot check this in advance,
-     * because the log may move to another segment at any time.
+     * Returns whether the spare may be created. Only the last file may lack a header, so the segment before the spare must have its header.
+     * The caller cannot check this in advance, because the log may move to another segment at any time.
      */
     private boolean isNextAllowed() {
         final LogSegment last = taken;
@@ -179,12 +179,12 @@ final class SegmentAllocator {
         final int needed = SegmentLayout.fileLength(frameBytes);
         if (needed > segmentBytes) {
             if (isKeptFromCut && unfinished != null) {
-                // First finish the file that a cut has kept. The disk may have no space for a longer file, and the
-                // first entry of the next leader needs room.
+                // First finish the spare in the file that remove() has kept. The disk may have no space for a longer
+                // file, and the first entry of the next leader needs room.
                 refusal = null;
                 laySpare();
             }
-            // Discard the file that is being prepared. If it is a reused file, it would keep its old length.
+            // Discard the unfinished spare, because a reused file cannot get the new length.
             discardUnfinished();
             usualBytes = Math.max(usualBytes, needed);
             segmentBytes = usualBytes;
@@ -204,8 +204,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Returns the next segment, which is pinned, complete and empty, with room for this many bytes of frames. Completes it first if
-     * necessary.
+     * Returns the spare as the next segment, and first finishes the spare if necessary. The segment is empty and pinned (open and mapped),
+     * and has room for {@code frameBytes} bytes of frames.
      */
     synchronized LogSegment take(final int frameBytes) {
         lengthenFor(frameBytes);
@@ -277,9 +277,10 @@ final class SegmentAllocator {
     }
 
     /**
-     * Deletes the file of a segment that a cut has removed. The longest of these files is kept instead, for the next spare. The log has
-     * already promised room for the entries that replace the removed ones. If the disk is full, another program could take the space of a
-     * deleted file, and that room would be lost. The spare gets the length of the kept file, and is filled with zeroes as usual.
+     * Deletes the file of a segment that {@code cut} has removed, unless it is the longest removed file. That file is kept for the next
+     * spare. The log has already promised room for the entries that replace the removed ones. If the disk is full, another program could
+     * take the space of a deleted file, and that room would be lost. The spare gets the length of the kept file, and is filled with zeroes
+     * as usual.
      */
     private void remove(final Path file, final int capacity) throws IOException {
         if (unfinished != null && capacity <= segmentBytes) {
@@ -292,7 +293,7 @@ final class SegmentAllocator {
         }
     }
 
-    /** Uses the file that a cut kept before the last restart, even if the segment size has changed since then: see {@link #remove}. */
+    /** Uses the file that {@link #remove} kept before the last restart for the spare, even if the segment size has changed since then. */
     synchronized void continueKept() throws IOException {
         if (disk.exists(keptPath())) {
             takeKept();
@@ -323,7 +324,10 @@ final class SegmentAllocator {
         taken = only;
     }
 
-    /** Closes the spare. Does not delete a file that is complete or was kept after a cut: the log needs that room after a restart. */
+    /**
+     * Closes the spare. Does not delete its file if the spare is complete, or if {@code remove} has kept the file. The log needs that disk
+     * space after a restart.
+     */
     synchronized void close() {
         final LogSegment finished = spare;
         if (finished != null) {
@@ -431,7 +435,8 @@ final class SegmentAllocator {
             made = new LogSegment(open, identity, nextSequence, new SegmentFile(disk, path, capacity));
             disk.rename(file.path(), path);
         } catch (final OutOfMemoryError e) {
-            // Only the direct memory is used up, perhaps by the state machine. The heap is not affected.
+            // Try again later. Only the direct memory is used up, perhaps by the state machine; the heap is not
+            // affected.
             refused(new IOException(e));
             return;
         } catch (final IOException e) {
@@ -483,7 +488,7 @@ final class SegmentAllocator {
                 file.close();
                 disk.delete(file.path());
             } catch (final IOException e) {
-                // The file's name marks it as unfinished or old, so the next start or attempt deletes the file.
+                // Ignore the error. The file's name marks it as unfinished or old, so it is deleted later.
                 return;
             }
         }

@@ -5,8 +5,8 @@ import io.balsa.log.Origin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the origin that a peer has sent on the current connection, and compares it with the origin of this node's log. See
- * {@link PeerOrigins}.
+ * Holds the origin (the random id) of a peer's log, and compares it with the origin of this node's log. The peer sends its origin on each
+ * connection. See {@link PeerOrigins}.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -32,7 +32,7 @@ final class PeerOrigin {
     private Kinship kinship = Kinship.SAME;
     /** The {@link LogOrigin#changeCount} of this node's origin at the last comparison with the peer's origin. */
     private int comparedChange = NEVER;
-    /** The {@link LogOrigin#changeCount} of the origin that was sent to the peer. */
+    /** The {@link LogOrigin#changeCount} of this node's origin when this node last sent it to the peer. */
     private int toldChange = NEVER;
 
     private @Nullable Origin reported;
@@ -56,12 +56,12 @@ final class PeerOrigin {
         return isCommitted;
     }
 
-    /** Returns whether the peer has sent its origin, even if only to say that it knows none. */
+    /** Returns whether the peer has sent its origin, or has reported that it knows no origin. */
     boolean hasSpoken() {
         return hasSpoken;
     }
 
-    /** Returns whether the peer has received this node's current origin. */
+    /** Returns whether this node has sent its current origin to the peer. */
     boolean isTold() {
         return toldChange == own.changeCount();
     }
@@ -126,13 +126,14 @@ final class PeerOrigin {
         return origin.isKnown() ? origin.index() : Long.MAX_VALUE;
     }
 
-    /** Marks the peer's log as foreign. */
+    /** Marks the peer's log as foreign, which means that it comes from another start of the cluster. */
     void part() {
         kinship = Kinship.FOREIGN;
     }
 
     /**
-     * Returns true the first time that the peer's log is found to be foreign, so that the node reports this only once.
+     * Returns whether the node should report the peer's foreign log. Returns false if the peer's origin is the same as at the previous
+     * call.
      */
     boolean isToBeReported() {
         if (origin.equals(reported)) {

@@ -33,8 +33,8 @@ final class AddressExchange implements AnnouncementHandler {
     static final int GUEST_MS = 10_000;
 
     /**
-     * Minimum time between two announcements that correct the address of this node. Two processes with the same node id would otherwise
-     * overwrite each other's address in a tight loop.
+     * Minimum time between two announcements that correct the address of this node. Without this pause, two processes with the same node id
+     * would overwrite each other's address as fast as they can.
      */
     private static final int RIVAL_MS = 1_000;
 

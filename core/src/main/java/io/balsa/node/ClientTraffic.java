@@ -48,7 +48,9 @@ final class ClientTraffic {
         this.batch = batch;
     }
 
-    /** Reads the requests from clients that run in this process. Requests from other processes arrive through the selector. */
+    /**
+     * Reads the requests from clients that run in the same process as the node. Requests from other processes arrive through the selector.
+     */
     int receive() {
         return port.takeIn();
     }

@@ -100,9 +100,9 @@ final class FirstElection {
     }
 
     /**
-     * Returns whether this node has heard from a leader, in the current term or an earlier one. The delay must then end. After hearing from
-     * a leader, a node refuses votes for one election timeout. The delay works by extending that timeout, so with an endless delay the node
-     * would never vote again.
+     * Returns whether this node has heard from a leader, in the current term or an earlier one. The delay must then end, because it extends
+     * the election timeout. After hearing from a leader, a node refuses to vote for one election timeout. So with an endless delay, the
+     * node would never vote again.
      */
     private static boolean hasHeardLeader(final Raft raft) {
         return raft.leaderId() != 0 || raft.status().isBound();

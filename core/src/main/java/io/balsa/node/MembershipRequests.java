@@ -53,7 +53,7 @@ final class MembershipRequests {
     private final List<Change> changes = new ArrayList<>();
     private final List<VoterAdmission> admissions = new ArrayList<>();
     private final int electionTicks;
-    /** Maximum time for a connected node to store new entries, in ticks. */
+    /** Number of ticks after which a change fails if its new voter has stored no further entries. */
     private final int storeTicks;
 
     private boolean confirmationOwed;
@@ -152,8 +152,8 @@ final class MembershipRequests {
     }
 
     /**
-     * Returns the id of an unavailable voter that the majority would need after a change, 0 for none. After such a change, the cluster
-     * could commit nothing, not even the removal of that voter.
+     * Returns the id of an unavailable voter that the majority would need after a change, 0 for none. After a change that needs this voter,
+     * the cluster could commit nothing, not even the removal of that voter.
      */
     private int neededId(final MembershipChange wanted, final IntPredicate isAvailable) {
         final Membership now = raft.membership();
@@ -254,7 +254,8 @@ final class MembershipRequests {
     /** @param index index of the entry, or a {@link Refusal} */
     private void onProposed(final long index, final VoterAdmission admission) {
         if (index == Refusal.JOINT && admission.wanted().liftsZoneRule()) {
-            // The two-zone rule is already off. Append no empty entry, because it would end the joint membership.
+            // The two-zone rule is already off, so the request succeeds without an entry. An empty entry would end the
+            // joint membership.
             admission.done().complete(raft.membership());
         } else if (index < 0) {
             admission.done().completeExceptionally(refused((int) index, admission));
@@ -339,8 +340,8 @@ final class MembershipRequests {
         }
         confirmationOwed = changesQuorum(before, now);
         if (confirmationOwed) {
-            // An empty entry would end a joint membership. So in a joint membership, the leader confirms only a change
-            // of the two-zone rule. It does so by appending the same change again.
+            // The confirmation is normally an empty entry, but that entry would end a joint membership. In a joint
+            // membership, only a change of the two-zone rule needs a confirmation, so append that change again.
             confirmation = now.isJoint() ? MembershipChange.twoZones(now.needsTwoZones()) : VoterAdmission.NOTHING;
             return;
         }
@@ -367,13 +368,16 @@ final class MembershipRequests {
         return !now.isJoint() && (before.isJoint() || !Arrays.equals(before.voters(), now.voters()));
     }
 
-    /** Handles a change of the role or term. If this node is no longer leader, the next leader decides whether its changes take effect. */
+    /**
+     * Handles a change of the role or term. If this node is no longer leader, the outcome of its pending changes is unknown: it depends on
+     * the next leader.
+     */
     void onRoleChange() {
         changes.removeIf(change ->
                 (!raft.isLeader() || raft.term() != change.term()) && forsake(change.done(), "leadership was lost"));
     }
 
-    /** Reports an unknown outcome for all changes in the log, because this leader may be unable to commit for a long time. */
+    /** Called while this leader cannot commit. This may last long, so all pending changes in the log end with an unknown outcome. */
     void onStuck() {
         changes.removeIf(change -> forsake(
                 change.done(), "the other members store no entries: their disks may be full or a zone may be down"));

@@ -48,11 +48,11 @@ final class VoterAdmission {
      * membership entries that the next voter has acknowledged.
      */
     private int acknowledgedEntries;
-    /** Index of the entry that the next voter must acknowledge now, 0 for none. */
+    /** Index of the entry whose acknowledgement this change waits for, 0 for none. */
     private long awaitedIndex;
 
     private long heldIndex;
-    /** Whether the next voter is receiving a snapshot, which may take long. */
+    /** Whether the voter that is being admitted is receiving a snapshot, which may take long. */
     private boolean isLoading;
 
     private int idleTicks;
@@ -121,7 +121,7 @@ final class VoterAdmission {
         return Arrays.stream(voterIds).filter(condition).findFirst().orElse(0);
     }
 
-    /** Returns whether another change has removed the next voter, after this change had added it as a learner. */
+    /** Returns whether another change has removed the learner that this change is about to make a voter. */
     boolean isOverruled() {
         return (awaitedIndex != 0 || acknowledgedEntries > 0)
                 && admittedVoters < voterIds.length
@@ -154,8 +154,8 @@ final class VoterAdmission {
     }
 
     private boolean passes(final long refusal) {
-        // Uncommitted entries may block this change. A request to lift the two-zone rule waits for them, and does not
-        // fail. That request suspends the rule, so the entries will soon be committed.
+        // Uncommitted entries may block this change. A change that turns off the two-zone rule then waits instead of
+        // failing. The leader has already suspended the rule for that change, so the entries will soon be committed.
         final boolean isBlocked = refusal == Refusal.MEMBERSHIP_PENDING || refusal == Refusal.NO_OWN_TERM_COMMIT;
         return refusal == Refusal.NOT_CAUGHT_UP
                 || (isBlocked && wanted.liftsZoneRule())

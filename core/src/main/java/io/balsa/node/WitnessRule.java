@@ -74,8 +74,8 @@ final class WitnessRule {
     }
 
     /**
-     * Stops a witness that the membership lists as a full voter. The core could make this node leader, although its log lacks the commands.
-     * Called whenever the core gets a membership.
+     * Stops this node if it is a witness, but the membership lists it as a full voter. Otherwise the core could make this node leader,
+     * although its log lacks the commands. Called whenever the core gets a membership.
      */
     void checkOwnRole() {
         if (isThisWitness && isFullVoter(raft.membership(), nodeId)) {

@@ -26,7 +26,7 @@ import org.agrona.CloseHelper;
  */
 public final class EtcdGateway implements KvGateway {
     private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
-    /** Number of bytes that a command needs in addition to its request. */
+    /** Number of bytes by which a command of the store may be longer than the etcd request that it comes from. */
     private static final int COMMAND_OVERHEAD_BYTES = 1 << 16;
 
     private static final int MAX_THREADS = 4;
@@ -36,7 +36,7 @@ public final class EtcdGateway implements KvGateway {
      */
     private static final long MAX_WATCH_PAUSE_MS = 1000;
 
-    /** A compaction does not cancel a watch if the changes that it has not received yet total less than this many bytes. */
+    /** A compaction does not cancel a watch if the watch is behind by less than this many bytes of changes. */
     private static final long WATCH_LAG_BYTES = 8 << 20;
 
     /** Creates the gateway; it does nothing until it is started. */

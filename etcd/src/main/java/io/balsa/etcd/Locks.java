@@ -85,8 +85,8 @@ final class Locks {
             final byte[] name, final long leaseId, final byte[] value, final CompletableFuture<ClientKey> acquired) {
         final KvLockKeys keys = new KvLockKeys(name);
         final byte[] key = keys.key(leaseId);
-        // To find the holder, the store must read the keys of all waiting clients. So look for the holder only if the
-        // client's key exists already.
+        // To find the holder, the store must read the keys of all waiting clients. That is expensive, so look for the
+        // holder only if this client already has a key, and so could be the holder.
         final KvTxn transaction = KvTxn.create()
                 .then(
                         KvTxn.create()
@@ -163,8 +163,7 @@ final class Locks {
 
     /**
      * Checks that the client's key still exists. If the key is gone, the next client may hold the lock already. If another call has written
-     * the key later than this call, that other call would delete the key on a failure. To prevent that deletion, this method writes the key
-     * again.
+     * the key after this call, this method writes the key again. Otherwise the other call would delete the key if it fails.
      */
     private CompletionStage<Void> confirm(final ClientKey own, final long written) {
         final byte[] query = KvLockKeys.own(own.key, own.token).toQuery();
@@ -195,7 +194,9 @@ final class Locks {
                 .thenApply(response -> KvTxnResult.decode(response).revision());
     }
 
-    /** Returns the key that holds a lock, with the newest revision. There is no record if the lock is free. */
+    /**
+     * Returns the key of the client that holds a lock, and the newest revision of the store. The result has no record if the lock is free.
+     */
     CompletionStage<KvRecords> holder(final byte[] name) {
         final byte[] query = new KvLockKeys(name).holder().toQuery();
         return store.query(query, ReadMode.LINEARIZABLE).thenApply(KvRecords::decode);
@@ -213,7 +214,8 @@ final class Locks {
 
         @Override
         public void onCompacted(final long oldestRevision) {
-            // The deletion may have been missed. End the wait, so that the caller checks the older keys again.
+            // The watch may have missed the deletion because of the compaction. End the wait, so that the caller checks
+            // the older keys again.
             deleted.complete(null);
         }
     }

@@ -40,7 +40,7 @@ final class Watch implements KvWatcher {
         this.maxResponseBytes = maxResponseBytes;
     }
 
-    /** Sets the hub's watch, which tracks the position in the history. */
+    /** Sets the {@code KvWatch} that tracks which changes this watch has already received. */
     void start(final KvWatch newPosition) {
         position = newPosition;
     }

@@ -144,7 +144,7 @@ final class Replicas<C, Q, R> {
         return problem;
     }
 
-    /** Throws the problem if there is one. */
+    /** Throws the first error that {@code fail} has recorded, if there is one. */
     void check() {
         if (problem != null) {
             throw problem;

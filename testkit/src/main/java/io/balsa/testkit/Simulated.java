@@ -170,9 +170,9 @@ public final class Simulated<C, Q, R> {
     }
 
     /**
-     * Executes only the run of one seed, with all its faults; see {@link UnderFaults}.
+     * Executes only the run with the given seed; see {@link UnderFaults}.
      *
-     * @throws AssertionError as above
+     * @throws AssertionError if the run fails
      */
     public void check(final long seed) {
         final ServiceRun run = ServiceRun.of(seed, isUpgrade());
@@ -188,7 +188,7 @@ public final class Simulated<C, Q, R> {
      * Repeats one run. The report about a failure contains this call.
      *
      * @param faults numbers that select which faults of the run happen, as printed in the report
-     * @throws AssertionError as above
+     * @throws AssertionError if the run fails
      */
     public void replay(final long seed, final int... faults) {
         final ServiceRun run =

@@ -18,7 +18,10 @@ public record Timeouts(int leastMs, int mostMs) {
             new Timeouts(150, 200),
             new Timeouts(150, 300));
 
-    /** The timeouts for the lower graph, from short to long. The last range in this list is also the last range of the upper graph. */
+    /**
+     * The timeouts for the lower graph of figure 16 in the Raft paper, from short to long. The last range in this list is also the last
+     * range of the upper graph.
+     */
     public static final List<Timeouts> SCALE = List.of(
             new Timeouts(12, 24),
             new Timeouts(25, 50),

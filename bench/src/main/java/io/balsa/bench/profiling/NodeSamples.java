@@ -14,7 +14,8 @@ import java.nio.file.Path;
  */
 public record NodeSamples(String role, int nodeId, ProfileEvent event, Path recording, CommitTimes commits) {
     /**
-     * A frame that identifies an agent thread. The agent threads do all the work of a node. Other threads only wait for the node to end.
+     * A stack frame that identifies an agent thread. The agent threads do all the work of a node. Other threads only wait for the node to
+     * end.
      */
     private static final String AGENT = "org/agrona/concurrent/AgentRunner.";
 

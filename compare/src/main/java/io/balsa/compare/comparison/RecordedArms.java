@@ -23,12 +23,12 @@ public final class RecordedArms {
         this.handicap = List.copyOf(handicap);
     }
 
-    /** Returns the first identical arm. */
+    /** Returns the first of the two identical arms. */
     public Arm one() {
         return own.as(Replay.ARM_A, own.label(), List.of());
     }
 
-    /** Returns the second identical arm. */
+    /** Returns the second of the two identical arms. */
     public Arm other() {
         return own.as(Replay.ARM_SAME, own.label(), List.of());
     }

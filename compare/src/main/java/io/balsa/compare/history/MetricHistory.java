@@ -166,8 +166,8 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     }
 
     /**
-     * Returns the changes between complete benchmark runs. Two runs never take place at the same time, so the machine may cause their
-     * differences. Therefore only large and lasting changes are reported, and no commit is blamed.
+     * Returns the changes between complete benchmark runs. Two runs never take place at the same time, so a difference between them may
+     * come from the machine instead of the code. Therefore only large and lasting changes are reported, and no commit is blamed.
      */
     private static List<Change> ofRuns(final List<Point> points) {
         final double[] logs =

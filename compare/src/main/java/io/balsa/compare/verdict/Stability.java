@@ -24,9 +24,9 @@ final class Stability {
     /**
      * Returns the reasons why these forks allow no verdict; empty if there are none.
      *
-     * <p>Code becomes faster while it warms up. This is not a problem if both arms warm up equally. But if the effect differs between the
-     * two halves of the measurement, the forks were still warming up. This counts as a defect only if the difference between the halves is
-     * significant and larger than the margin.
+     * <p>Code becomes faster while it warms up. This is not a problem if both arms warm up equally. But if the difference between the arms
+     * changes from the first to the second half of the measurement, the forks were still warming up. This counts as a defect only if the
+     * change is significant and larger than the margin.
      */
     static List<String> defects(final ForkPairs pairs, final double margin) {
         final double[] trends = IntStream.range(0, pairs.armA().size())
@@ -36,7 +36,9 @@ final class Stability {
         return defects(SignedRank.of(trends, Question.CONFIDENCE), margin);
     }
 
-    /** Returns the defects of forks that did not take turns. */
+    /**
+     * Returns the reasons why these forks allow no verdict; empty if there are none. This variant is for arms that did not run in turns.
+     */
     static List<String> defects(final List<ForkRecord> armA, final List<ForkRecord> armB, final double margin) {
         return defects(
                 RankSum.of(

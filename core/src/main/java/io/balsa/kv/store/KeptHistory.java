@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: the store's thread.
  */
 final class KeptHistory {
-    /** Each transaction releases as many forgotten pages as it has added to the history, plus this number. */
+    /** A transaction that adds n pages to the history releases up to n forgotten pages, plus this number of pages. */
     private static final int PAGES_PER_STEP = 4;
 
     private final StorePages memory;
@@ -27,7 +27,7 @@ final class KeptHistory {
     private long firstUnreleased = RevisionStore.FIRST_REVISION;
     private LongSupplier delayBytes = () -> 0;
 
-    /** @param deleted the deleted keys, with the places of their last changes */
+    /** @param deleted maps each deleted key to the position of its last change in the history */
     KeptHistory(final StorePages memory, final ChangeLog changes, final BPlusTree deleted) {
         this.memory = memory;
         this.changes = changes;
@@ -49,13 +49,14 @@ final class KeptHistory {
     }
 
     /**
-     * Returns the oldest revision R such that all changes of R and of later revisions are still in memory. Forgotten changes count, too.
+     * Returns the oldest revision R such that all changes of R and of later revisions are still in memory. This includes forgotten changes
+     * whose memory is not released yet.
      */
     long firstUnreleased() {
         return firstUnreleased;
     }
 
-    /** Keeps a forgotten change in memory until this many bytes of later changes follow it. */
+    /** Delays the release of memory: a forgotten change stays in memory until the later changes have a total length of {@code bytes}. */
     void delayRelease(final LongSupplier bytes) {
         delayBytes = bytes;
     }
@@ -82,7 +83,7 @@ final class KeptHistory {
     }
 
     /**
-     * Forgets the changes that exceed a limit.
+     * Forgets the oldest changes while the history exceeds its limit for bytes, revisions or age.
      *
      * @param revision the newest revision
      * @param nowMs time of the transaction with that revision
@@ -136,7 +137,7 @@ final class KeptHistory {
     }
 
     /**
-     * Frees the large values that the changes in the oldest forgotten page own. If a key's last change is a delete in this page, also
+     * Frees the large values that belong to the changes in the oldest forgotten page. If a key's last change is a delete in this page, also
      * removes the key from the tree of deleted keys.
      */
     private void visitForgotten() {

@@ -123,7 +123,7 @@ final class HelloJudge {
         if (TlsRecord.isHandshake(message.buffer().getShort(0, ByteOrder.BIG_ENDIAN))) {
             report(channel, "the other side uses TLS, but tls.mode of this node is OFF");
         } else if (isClient(channel, message)) {
-            // Without an answer, the client could not distinguish this port from a node that is stopping.
+            // Tell the client that it uses the wrong port. Otherwise it could assume that the node is stopping.
             report(channel, CLIENT);
             write(channel, handshake.refused(CLIENT));
         }

@@ -44,7 +44,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     private Runnable onDamaged = () -> {};
     private IntConsumer onAwaited = leaderId -> {};
     private IntPredicate hasOtherLog = memberId -> false;
-    /** Connected members that get no snapshot, because their release is too old to read it. */
+    /** Connected members that get no snapshots, because their release is too old to read them. */
     private final IntHashSet tooOldIds = new IntHashSet();
 
     private boolean isHeldUp;
@@ -249,8 +249,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Returns true if a message was sent, and also if its receiver is disconnected. If the queue of the peer is full, the message waits, so
-     * the snapshot thread does not send faster than the peer reads.
+     * Returns whether a message can leave the ring, because it was sent or its receiver is disconnected. If the peer's queue is full, the
+     * message stays in the ring. So the snapshot thread does not send faster than the peer reads.
      */
     private boolean isSent(final int peerId, final boolean taken) {
         return taken || !publisher().isConnected(peerId);

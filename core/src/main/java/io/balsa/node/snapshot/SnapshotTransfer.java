@@ -165,12 +165,14 @@ final class SnapshotTransfer implements Agent {
         silentTicks++;
     }
 
-    /** Returns whether the agent waits for a timer: for the bandwidth limit, or for an answer that may time out. */
+    /**
+     * Returns whether the agent has work that depends on time. For example, the bandwidth limit delays a part, or a request may time out.
+     */
     boolean isUnderWay() {
         return wanted != null || owedEnd != null || !sender.isIdle();
     }
 
-    /** Returns whether, since the last call of this method, the disk was too full to receive a snapshot. Any thread may call this. */
+    /** Returns and clears a flag that is set when the disk has no space for an incoming snapshot. Any thread may call this. */
     boolean takeLackOfRoom() {
         return lacksRoom.get() && lacksRoom.getAndSet(false);
     }
@@ -345,8 +347,8 @@ final class SnapshotTransfer implements Agent {
     }
 
     /**
-     * Keeps waiting while any member is sending, even one that was asked earlier. Another request would not help, because the requested
-     * parts would wait behind the parts that are already arriving.
+     * Restarts the timeout when bytes of a part arrive, even if they come from a member that was asked earlier. Another request would not
+     * help, because the requested parts would wait behind the parts that are already arriving.
      */
     private void onArriving(final boolean isIncomplete) {
         if (wanted != null) {

@@ -61,7 +61,7 @@ public final class GrpcServer {
      * If memory is scarce, ends the calls that hold memory and have made no progress for five sweeps. Call this method about once a second.
      */
     public void sweep() {
-        // A sweep also wakes the streams that have found no memory for an answer.
+        // Sweep also if the memory for answers was full earlier: a sweep wakes the streams that wait for this memory.
         if (answers.takeWasFull() || answers.isScarce() || unaryAnswers.isScarce() || requests.isScarce()) {
             for (final Channel channel : channels) {
                 final GrpcConnection connection = channel.pipeline().get(GrpcConnection.class);

@@ -11,20 +11,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of Balsa that sends commands without waiting for answers. Both the session's sequence numbers and the load's tags increase by
- * one with each command, so their difference is constant.
+ * A client of Balsa that sends commands without waiting for answers. The load identifies each command by a tag. Tags and the session's
+ * sequence numbers both increase by one with each command, so the tag of a reply can be computed from its sequence number.
  */
 final class BalsaPort implements PeerClient, ReplyHandler {
-    /**
-     * Limit for the outstanding commands of all clients together. For large commands, the clients also get a larger buffer than the
-     * default.
-     */
+    /** Limit for the outstanding commands of all clients together. */
     private static final int MAX_OUTSTANDING = 1 << 14;
 
     private static final int RETAINED_COMMANDS = 512;
     private static final int LEAST_RETAINED_BYTES = 4 << 20;
     private static final int BUFFER_BYTES = 256 << 10;
-    /** The limits are divided among the clients, but each client gets at least these values. */
+    /** Lowest limit for the outstanding commands of one client, when {@code MAX_OUTSTANDING} is divided among the clients. */
     private static final int LEAST_OUTSTANDING = 16;
 
     private static final int LEAST_BUFFER_BYTES = 16 << 10;
