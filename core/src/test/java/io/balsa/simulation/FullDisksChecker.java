@@ -89,7 +89,7 @@ final class FullDisksChecker {
             }
         }
         pass(STUCK_NS);
-        askAnew();
+        askAnew(true);
         awaitAllDone();
         memory.checkInStorm();
         full.forEach(machine -> machine.disk().leaveRoom(Long.MAX_VALUE));
@@ -179,17 +179,36 @@ final class FullDisksChecker {
      * The result of a request that a leader could not store may stay unknown. So the clients first wait until they have given up such
      * requests, and then send new ones.
      */
-    private void askAnew() {
+    private void askAnew(final boolean mayRepeat) {
         rest(true);
         pass(REQUEST_NS);
+        final boolean wasBlocked = isBlockedByFullDisks();
         rest(false);
         pass(ASKING_NS);
         rest(true);
         final long endNs = cluster.scheduler().nowNs() + BOUND_NS;
         while (!cluster.clients().stream().allMatch(SimClient::isServed)) {
+            if (mayRepeat && !wasBlocked && cluster.scheduler().nowNs() >= endNs && isBlockedByFullDisks()) {
+                // Under a low load, only the new requests may use the last room. The leader could not foresee that.
+                askAnew(false);
+                return;
+            }
             pass(endNs, "a request is neither answered nor rejected");
         }
         rest(false);
+    }
+
+    /** Returns whether the leader has entries that it cannot commit without a node whose disk is full. */
+    private boolean isBlockedByFullDisks() {
+        final SimMachine leader = cluster.leader();
+        final SteppedNode leading = leader == null ? null : leader.node();
+        if (leading == null || leading.raft().lastIndex() == leading.raft().commitIndex()) {
+            return false;
+        }
+        final long withRoom = cluster.machines().stream()
+                .filter(machine -> machine == leader || (machine.node() != null && !full.contains(machine)))
+                .count();
+        return 2 * withRoom <= cluster.machines().size();
     }
 
     private void rest(final boolean on) {
