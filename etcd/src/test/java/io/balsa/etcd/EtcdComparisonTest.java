@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.balsa.etcd.ApiClient.Call;
+import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.PutRequest;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,8 +72,16 @@ final class EtcdComparisonTest {
                 ApiClient other = new ApiClient(port)) {
             final WatchLog expectedEvents = WatchLog.start(etcd);
             final WatchLog events = WatchLog.start(other);
+            long compacted = 0;
             for (int i = 0; i < count; i++) {
-                final String expected = compare(etcd, other, calls.next(), "seed=" + seed + ", request=" + i);
+                final Call<?, ?> call = calls.next();
+                final long wanted = call.request() instanceof CompactionRequest compaction
+                        ? Math.max(compacted, compaction.getRevision())
+                        : compacted;
+                expectedEvents.expectCompactionTo(wanted);
+                events.expectCompactionTo(wanted);
+                final String expected = compare(etcd, other, call, "seed=" + seed + ", request=" + i);
+                compacted = ERROR_CODE.matcher(expected).find() ? compacted : wanted;
                 final Matcher revision = REVISION.matcher(expected);
                 if (revision.find()) {
                     calls.onRevision(Long.parseLong(revision.group(1)));
@@ -84,7 +95,9 @@ final class EtcdComparisonTest {
                                 .setKey(WatchLog.LAST)
                                 .build());
             }
-            assertThat(events.await()).as("seed=%d", seed).isEqualTo(expectedEvents.await());
+            final Set<Long> late = new HashSet<>(events.awaitEnd());
+            late.addAll(expectedEvents.awaitEnd());
+            assertThat(events.text(late)).as("seed=%d", seed).isEqualTo(expectedEvents.text(late));
             RandomCalls.logins().forEach(call -> compare(etcd, other, call, "seed=" + seed));
         }
     }
