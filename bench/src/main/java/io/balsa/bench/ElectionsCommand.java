@@ -37,8 +37,9 @@ final class ElectionsCommand implements Callable<Integer> {
             names = "--trials",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "Number of trials for each line. Lines without random timeouts get a tenth of them. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description =
+                    "Number of simulated elections for each curve. Curves without random timeouts get a tenth of them."
+                            + " Default: ${DEFAULT-VALUE}.")
     private int trials;
 
     @Option(

@@ -78,7 +78,7 @@ final class SnapshotCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "5",
             description =
-                    "Number of loads with a snapshot. The same number runs without one. Default: ${DEFAULT-VALUE}.")
+                    "Number of loads with a snapshot. As many loads also run without a snapshot. Default: ${DEFAULT-VALUE}.")
     private int rounds;
 
     @Option(

@@ -88,7 +88,7 @@ final class TuneCommand implements Callable<Integer> {
             description = "The profile to write. Default: ${DEFAULT-VALUE}.")
     private String name;
 
-    @Option(names = "--force", description = "Replace an existing profile with the name of --name.")
+    @Option(names = "--force", description = "Replace the profile named by --name, if it exists.")
     private boolean force;
 
     @Option(

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventRequests {
     /**
-     * The correlation ids of requests for events count up from this value. Queries use the positive ids, and requests for a session count
-     * down from -1.
+     * The correlation ids of requests for events count up from this value. Queries use positive ids. Requests to open a session use
+     * -1, -2, and so on.
      */
     private static final long FIRST_CORRELATION_ID = Long.MIN_VALUE;
 

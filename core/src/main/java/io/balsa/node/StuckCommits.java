@@ -24,8 +24,8 @@ import io.balsa.consensus.quorum.VoteResult;
  * <p>Commits may also be stuck only because they need a second zone; see {@code ZoneRule}. This node then stays leader, because no other
  * leader could commit either.
  *
- * <p>The leader waits longer if a voter makes progress, or is receiving long entries or a snapshot. It does not wait for a voter that
- * rejects each snapshot, for example because of a full disk.
+ * <p>Commits count as stuck only after a time limit. The leader extends this limit if a voter makes progress, or is receiving long
+ * entries or a snapshot. It does not wait for a voter that rejects each snapshot, for example because of a full disk.
  *
  * <p>Threading: the consensus duty cycle.
  */

@@ -105,7 +105,7 @@ record Screening(List<Effect> effects, double error, double margin) {
         final double[] changed = costs(members, factor, true, objective);
         final double[] unchanged = costs(members, factor, false, objective);
         if (changed.length + unchanged.length == 0) {
-            throw new IllegalStateException("no trial of the screen could be measured: trials=" + members.size());
+            throw new IllegalStateException("no trial of the screening could be measured: trials=" + members.size());
         }
         final long failed = failures(members, factor, true);
         if (changed.length == 0 || (failed >= NO_ACCIDENT && failures(members, factor, false) == 0)) {

@@ -90,7 +90,7 @@ class ScreeningTest {
 
         assertThatThrownBy(() -> Screening.of(SPACE.factors(), trials, Objective.CPU))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("no trial of the screen could be measured: trials=12");
+                .hasMessage("no trial of the screening could be measured: trials=12");
     }
 
     @Test

@@ -277,7 +277,7 @@ public final class BackupProgram {
         }
         final Path file = requireFile(source);
         if (time != null || index != null) {
-            throw new IllegalArgumentException("a backup has only one moment: file=" + file
+            throw new IllegalArgumentException("a backup has only one point in time: file=" + file
                     + "; leave out --at and --at-index, or name the archive.dir of a node");
         }
         return restore(file, target, clusterId, size);

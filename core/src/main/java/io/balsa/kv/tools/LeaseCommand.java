@@ -50,7 +50,7 @@ final class LeaseCommand implements Callable<Integer> {
             @Parameters(paramLabel = "VALUE") final String value) {
         if (id == 0) {
             // The store treats id 0 as "no lease", so it would accept the put and never delete the key.
-            throw new IllegalArgumentException("not a lease: 0; use the id that cluster lease grant prints");
+            throw new IllegalArgumentException("not a lease: 0; use the id printed by 'cluster lease grant'");
         }
         final KvPut put = KvPut.of(key.getBytes(UTF_8), value.getBytes(UTF_8)).lease(id);
         return store.with(client -> out.println(

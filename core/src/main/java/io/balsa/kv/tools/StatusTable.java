@@ -145,7 +145,7 @@ final class StatusTable {
                 .toList();
         return wrong.isEmpty() || 2L * wrong.size() > replicas
                 ? "This does not show which nodes are wrong. If one was just replaced, wait for the next comparison."
-                : "Replace these nodes, because most others agree: nodes=" + wrong;
+                : "Replace these nodes, because they differ from most others: nodes=" + wrong;
     }
 
     /** Returns a note about nodes whose release is too old for the active command version, or about nodes that block a newer version. */

@@ -20,7 +20,7 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
  * <p>A full ring rejects new messages. No data is lost, because the receiving node requests missing parts again. A message that
  * cannot be handled yet stays in the ring.
  *
- * <p>Most nodes rarely transfer snapshots. So the ring allocates the megabytes for parts only when the first message needs them.
+ * <p>Most nodes rarely transfer snapshots. So the ring starts small. It grows only when a part of a file needs the space.
  *
  * <p>Threading: one thread offers messages. One other thread polls and checks for messages.
  */

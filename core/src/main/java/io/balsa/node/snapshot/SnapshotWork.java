@@ -115,7 +115,7 @@ public final class SnapshotWork {
         return index;
     }
 
-    /** Requests a snapshot with at least this index. The node waits until it has applied entries that its newest snapshot lacks. */
+    /** Requests a snapshot with at least this index. It is taken only after the node has applied an entry beyond its newest snapshot. */
     public void want(final long minIndex) {
         keeper.want(minIndex);
     }

@@ -174,7 +174,7 @@ class StatusTableTest {
                         "The states of the nodes differ, although they have applied the same entries: last equal"
                                 + " index=20000, first different index=30000",
                         "Number of members that each node differs from, by node: {1=2, 2=1, 3=1}",
-                        "Replace these nodes, because most others agree: nodes=[1]");
+                        "Replace these nodes, because they differ from most others: nodes=[1]");
     }
 
     /** Otherwise, the last correct copy could be deleted. */
