@@ -18,8 +18,8 @@ import java.util.Random;
  */
 record DamagedFile(Path path, long entryIndex, long keptIndex) {
     private static final String SNAPSHOT = ".snapshot";
-    /** End of the name of a snapshot that is still being received. Afterwards, it has its normal name. */
-    private static final String PARTIAL = "-[0-9a-f]+-[0-9]+\\.partial$";
+    /** End of the name of a snapshot that is still being received or written. Afterwards, it has its normal name. */
+    private static final String INCOMPLETE = "(-[0-9a-f]+-[0-9]+\\.partial|\\.unfinished)$";
 
     private static final long ALL = Long.MAX_VALUE;
 
@@ -59,7 +59,7 @@ record DamagedFile(Path path, long entryIndex, long keptIndex) {
     /** Returns whether an error message of a node refers to this damage. If a snapshot is missing, the node cannot know which one. */
     boolean isNamedBy(final String complaint) {
         return complaint.contains(path.toString())
-                || complaint.contains(path.toString().replaceFirst(PARTIAL, SNAPSHOT))
+                || complaint.contains(path.toString().replaceFirst(INCOMPLETE, SNAPSHOT))
                 || (path.toString().endsWith(SNAPSHOT) && complaint.contains("a snapshot is missing"));
     }
 
