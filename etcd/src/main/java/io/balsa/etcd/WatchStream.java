@@ -70,15 +70,24 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         final WatchCreateRequest created = request.createRequest();
         final CompletionStage<?> next = created == null
                 ? last.thenRun(() -> execute(request))
-                : last.thenCompose(done -> headers.told().applied())
-                        .thenCompose(done -> refusal(created))
-                        .thenAccept(refusal -> create(created, refusal));
+                : last.thenCompose(done -> headers.told().applied()).thenCompose(done -> checkAndCreate(created));
         last = next.handle((done, failure) -> {
             if (failure != null) {
                 end(EtcdError.statusOf(failure));
             }
             return null;
         });
+    }
+
+    /**
+     * A watch without a start revision gets all changes after its arrival, not only those after the check of its rights. Clients often send
+     * a put directly after the request, without waiting for its answer.
+     */
+    private CompletionStage<?> checkAndCreate(final WatchCreateRequest request) {
+        final long atArrival = revision.getAsLong();
+        return refusal(request)
+                .thenAccept(refusal ->
+                        create(request, refusal, request.startRevision() == 0 ? atArrival : revision.getAsLong()));
     }
 
     private synchronized void execute(final WatchRequest request) {
@@ -124,11 +133,10 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         return Translation.range(request.key().length == 0 ? new byte[1] : request.key(), request.rangeEnd());
     }
 
-    private synchronized void create(final WatchCreateRequest request, final String refusal) {
+    private synchronized void create(final WatchCreateRequest request, final String refusal, final long newest) {
         if (hasEnded) {
             return;
         }
-        final long newest = revision.getAsLong();
         final String error = refusal.isEmpty() ? check(request) : refusal;
         if (!error.isEmpty()) {
             call.send(new WatchResponse(headers.at(newest), NO_WATCH, true, true, 0, error, false, List.of()));

@@ -1,0 +1,100 @@
+package io.balsa.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.balsa.client.ClientConfig;
+import io.balsa.client.ReadMode;
+import io.balsa.etcd.WatchMessages.WatchCreateRequest;
+import io.balsa.etcd.WatchMessages.WatchRequest;
+import io.balsa.etcd.WatchMessages.WatchResponse;
+import io.balsa.kv.KvClient;
+import io.balsa.kv.KvState;
+import io.balsa.kv.KvWatchHub;
+import io.grpc.Status;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class WatchStreamTest {
+    private static final byte[] KEY = {1};
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldReportAPutThatIsAppliedWhileTheRightsOfTheWatchAreChecked() throws InterruptedException {
+        try (GatewayNode node = GatewayNode.start(folder);
+                NodeStoreAccess store = new NodeStoreAccess(node.node());
+                KvClient client = KvClient.open(ClientConfig.of(node.node()));
+                KvWatchHub hub = new KvWatchHub(
+                        query -> store.query(query, ReadMode.LOCAL).join(), 10)) {
+            store.keepHistory();
+            final LongSupplier revision = () -> KvState.decode(
+                            store.query(KvState.toQuery(), ReadMode.LOCAL).join())
+                    .revision();
+            final long before = revision.getAsLong();
+            final Answers call = new Answers(new LinkedBlockingQueue<>());
+            final StoreAccess overtaken = new Overtaken(store, () -> client.put(KEY, KEY));
+            final WatchStream stream = new WatchStream(
+                    call, overtaken, hub, revision, new Headers(node.node(), revision), 1 << 20, ended -> {});
+
+            stream.onRequest(new WatchRequest(
+                    new WatchCreateRequest(KEY, new byte[0], 0, false, List.of(), false, 0, false), null, null));
+
+            assertThat(call.sent().take().header().revision()).isEqualTo(before);
+            assertThat(call.sent().take().events()).hasSize(1);
+        }
+    }
+
+    /** Lets a write finish before each query is answered. */
+    private record Overtaken(StoreAccess store, Runnable write) implements StoreAccess {
+        @Override
+        public CompletableFuture<byte[]> command(final byte[] command) {
+            return store.command(command);
+        }
+
+        @Override
+        public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
+            write.run();
+            return CompletableFuture.completedFuture(store.query(query, mode).join());
+        }
+    }
+
+    private record Answers(BlockingQueue<WatchResponse> sent) implements ApiCall<WatchResponse> {
+        @Override
+        public @Nullable String token() {
+            return null;
+        }
+
+        @Override
+        public boolean needsLeader() {
+            return false;
+        }
+
+        @Override
+        public void send(final WatchResponse answer) {
+            sent.add(answer);
+        }
+
+        @Override
+        public void end(final Status status) {
+            throw status.asRuntimeException();
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return false;
+        }
+
+        @Override
+        public boolean isReady(final long bytes) {
+            return true;
+        }
+    }
+}
