@@ -15,7 +15,7 @@ import java.util.function.IntPredicate;
 
 /**
  * Handles operator requests to change the members ({@link MembershipRequests}) or the leader. Passes the requests to the core and completes
- * their futures.
+ * their futures. The {@link NodeStatus} shows a change before its future completes, because callers read the status right afterwards.
  *
  * <p>Threading: any thread may send requests. The consensus duty cycle calls all other methods.
  */
@@ -30,6 +30,7 @@ final class AdminRequests {
 
     private final int nodeId;
     private final Raft raft;
+    private final NodeStatus status;
     private final MembershipRequests memberships;
     private final Newcomers newcomers;
     private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
@@ -47,6 +48,7 @@ final class AdminRequests {
     AdminRequests(
             final NodeConfig config,
             final Raft raft,
+            final NodeStatus status,
             final LogStore log,
             final AddressExchange addresses,
             final IntPredicate isConnected,
@@ -54,6 +56,7 @@ final class AdminRequests {
             final WitnessRule witnessRule) {
         nodeId = config.nodeId();
         this.raft = raft;
+        this.status = status;
         memberships = new MembershipRequests(config, raft, log, addresses::members, isConnected, isTooOld, witnessRule);
         newcomers = new Newcomers(config, raft.status(), addresses);
     }
@@ -172,6 +175,7 @@ final class AdminRequests {
 
     /** Handles a membership entry that was applied. */
     void onMembership(final long index, final Membership before, final Membership now) {
+        status.update(raft);
         memberships.onApplied(index, before, now);
     }
 
@@ -180,6 +184,7 @@ final class AdminRequests {
      * are 2, 3, 2, the end of the first transfer completes only the first request.
      */
     void onTransferEnded(final int targetId, final boolean succeeded) {
+        status.update(raft);
         while (!transfers.isEmpty() && transfers.element().targetId() == targetId) {
             end(transfers.remove(), succeeded);
         }

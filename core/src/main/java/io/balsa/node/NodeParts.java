@@ -117,7 +117,7 @@ final class NodeParts implements AutoCloseable {
             addresses = new AddressExchange(config, raft.status(), addressFile, status::onMembers);
             witnessRule = newWitnessRule();
             adminRequests = new AdminRequests(
-                    config, raft, recovery.log(), addresses, this::isConnected, this::isTooOld, witnessRule);
+                    config, raft, status, recovery.log(), addresses, this::isConnected, this::isTooOld, witnessRule);
             segmentAgent = new SegmentAgent(recovery.log(), environment.clock());
             syncAgent = new LogSyncAgent(
                     recovery.log(), recovery.hardState(), config.syncPolicy(), environment.clock(), this::onSynced);

@@ -6,6 +6,7 @@ import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.Role;
 import io.balsa.consensus.membership.Membership;
+import io.balsa.log.LogOrigin;
 import io.balsa.log.LogSyncAgent;
 import io.balsa.log.LogUsage;
 import io.balsa.log.SegmentedLog;
@@ -254,8 +255,11 @@ public final class NodeStatus {
         rejectsWrites = isRejectingWrites;
     }
 
-    void update(final Raft raft, final long originNumber) {
-        logOrigin.setRelease(originNumber);
+    void update(final LogOrigin origin) {
+        logOrigin.setRelease(origin.get().number());
+    }
+
+    void update(final Raft raft) {
         role.setRelease(raft.role().ordinal());
         leaderId.setRelease(raft.leaderId());
         term.setRelease(raft.term());

@@ -45,7 +45,8 @@ final class StatusPublisher {
 
     /** Called at the end of each cycle. */
     void update() {
-        status.update(raft, origin.get().number());
+        status.update(origin);
+        status.update(raft);
         status.update(apply, snapshots);
         status.update(sync);
     }

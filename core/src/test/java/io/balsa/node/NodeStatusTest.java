@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
+import io.balsa.consensus.membership.Membership;
+import io.balsa.consensus.membership.MembershipChange;
+import io.balsa.consensus.membership.MembershipChange.Operation;
 import io.balsa.testing.Allocation;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +58,36 @@ class NodeStatusTest {
             assertThat(report.syncTimes().count()).isPositive();
             assertThat(report.stateAgeNs()).isNotNegative();
             assertThat(own).asString().startsWith("role=LEADER, term=").endsWith("voters=(1)");
+        }
+    }
+
+    @Test
+    void shouldShowANewMembershipBeforeItsRequestIsAnswered() {
+        try (SteppedCluster cluster = new SteppedCluster(config -> {})) {
+            cluster.lead(1);
+            final RaftNode leader = cluster.node(1);
+            cluster.change(MembershipChange.of(Operation.REMOVE, 3));
+
+            final CompletableFuture<Membership> shown = leader.changeMembership(
+                            MembershipChange.of(Operation.ADD_LEARNER, 3))
+                    .thenApply(done -> leader.status().membership());
+
+            cluster.await(shown::isDone);
+            assertThat(shown.join().isLearner(3)).isTrue();
+        }
+    }
+
+    @Test
+    void shouldShowTheNextLeaderBeforeATransferIsAnswered() {
+        try (SteppedCluster cluster = new SteppedCluster(config -> {})) {
+            cluster.lead(1);
+            final RaftNode leader = cluster.node(1);
+
+            final CompletableFuture<Integer> shown = leader.transferLeadership(2)
+                    .thenApply(done -> leader.status().leaderId());
+
+            cluster.await(shown::isDone);
+            assertThat(shown.join()).isEqualTo(2);
         }
     }
 
