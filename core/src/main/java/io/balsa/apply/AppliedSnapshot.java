@@ -36,7 +36,7 @@ public final class AppliedSnapshot implements AutoCloseable {
     }
 
     /** Writes the next part of the snapshot. Returns whether more bytes follow. */
-    boolean write(final SnapshotSink sink) throws IOException {
+    public boolean write(final SnapshotSink sink) throws IOException {
         if (clock != null) {
             clock = clock.write(sink) ? clock : null;
             return true;

@@ -201,7 +201,7 @@ public final class ApplyAgent implements Agent {
     }
 
     /**
-     * Creates a view of the current sessions and state, which a {@link SnapshotAgent} writes.
+     * Creates a view of the current sessions and state, which the snapshot thread writes.
      *
      * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}.
      *

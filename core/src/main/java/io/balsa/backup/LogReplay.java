@@ -103,7 +103,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
     }
 
     /**
-     * Returns a view of the state, which a {@link io.balsa.apply.SnapshotAgent} can write. Returns null if the state machine does not support
+     * Returns a view of the state, which can be written to a snapshot. Returns null if the state machine does not support
      * snapshots.
      */
     @Nullable

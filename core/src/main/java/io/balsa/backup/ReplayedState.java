@@ -1,13 +1,13 @@
 package io.balsa.backup;
 
 import io.balsa.apply.AppliedSnapshot;
-import io.balsa.apply.SnapshotAgent;
-import io.balsa.apply.SnapshotResult;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.Disk;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
 import io.balsa.node.NodeRestore;
+import io.balsa.node.snapshot.SnapshotAgent;
+import io.balsa.node.snapshot.SnapshotResult;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotCopy;
 import io.balsa.snapshot.SnapshotFile;

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Builds a snapshot from parts that other nodes send, in order, and publishes it after the last part.
  *
  * <p>The caller requests a few parts at a time from a node that has the file, starting with {@link #wantedPart}. If no parts arrive, it
- * requests them again ({@link PartRequests}). The receiver accepts only the next missing part, and ignores all others. So parts may be
+ * requests them again. The receiver accepts only the next missing part, and ignores all others. So parts may be
  * lost, repeated or late, or come from several nodes.
  *
  * <p>The received parts are in a file whose name contains the {@link SnapshotId}. The file is kept after a restart, and also when the

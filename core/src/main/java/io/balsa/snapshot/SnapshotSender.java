@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Sends parts of snapshot files to the nodes that request them. Nodes are served in turn, and the total bandwidth is limited.
  *
  * <p>This class does not depend on a transport or a clock. A request names the first part and the number of parts. If a part is lost, the
- * receiver requests it again ({@link PartRequests} decides when). A slow node requests fewer parts, so no queue can grow.
+ * receiver requests it again. A slow node requests fewer parts, so no queue can grow.
  *
  * <p>The sender does not have to be the leader. Any node that has the file can send it. A file that is deleted while it is being sent can
  * still be read to its end.

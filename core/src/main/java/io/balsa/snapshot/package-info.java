@@ -9,9 +9,23 @@
  *   SnapshotInspector   checks all snapshots of a node without changing them
  *   SnapshotCopy        makes backups, and puts a backup into the directory of a new node
  *   SnapshotSender      sends parts of a file to other nodes, limited by their requests and by the bandwidth
- *   PartRequests        decides when a receiver requests which parts
  *   SnapshotReceiver    builds a file from received parts, and continues after a restart
  *   SnapshotHead, ChunkLayout, SnapshotEnd, SnapshotShape    define the bytes of the file
+ * </pre>
+ *
+ * <h2>Snapshots in other packages</h2>
+ *
+ * <p>This package handles the files, and {@code node.snapshot} makes all decisions. Each other package has only its own view of a snapshot:
+ *
+ * <pre>
+ *   node.snapshot   when a snapshot is taken, and from and to which node it is sent; all work of the snapshot thread
+ *   statemachine    StateSnapshot: the state of a service, which the service writes itself
+ *   kv.store        StoreSnapshot, SnapshotLayout: the StateSnapshot of the key-value store
+ *   apply           AppliedSnapshot: the content of a file, which is the timers, the sessions and the StateSnapshot
+ *   consensus       SnapshotVerdict: whether a follower needs the snapshot that its leader offers
+ *   log             NewestSnapshot: the entry after which the log must continue
+ *   network         SnapshotPublisher, SnapshotMessageHandler: the messages between nodes
+ *   client          SnapshotRequest, SnapshotPromise, SnapshotPiece: a client requests a snapshot, and downloads it
  * </pre>
  *
  * <h2>The file</h2>

@@ -9,6 +9,7 @@ import io.balsa.disk.DiskFile;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageFormat;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.node.snapshot.SnapshotAgent;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotReader;

@@ -7,6 +7,7 @@ import io.balsa.client.EgressRing;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.node.snapshot.SnapshotAgent;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotReader;
 import io.balsa.snapshot.SnapshotSink;

@@ -12,6 +12,8 @@ import io.balsa.disk.SimDisk.PowerCut;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.node.snapshot.SnapshotAgent;
+import io.balsa.node.snapshot.SnapshotResult;
 import io.balsa.snapshot.SnapshotConfig;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;

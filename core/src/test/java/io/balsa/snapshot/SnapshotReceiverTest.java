@@ -20,6 +20,7 @@ import io.balsa.disk.SimDisk;
 import io.balsa.disk.SimDisk.PowerCut;
 import io.balsa.disk.SimDisk.Survival;
 import io.balsa.disk.StorageIdentity;
+import io.balsa.node.snapshot.PartRequests;
 import io.balsa.snapshot.SnapshotReceiver.Begun;
 import io.balsa.snapshot.SnapshotReceiver.Received;
 import io.balsa.testing.Seeds;

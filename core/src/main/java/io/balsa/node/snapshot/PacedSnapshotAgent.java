@@ -1,6 +1,5 @@
 package io.balsa.node.snapshot;
 
-import io.balsa.apply.SnapshotAgent;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.NanoClock;

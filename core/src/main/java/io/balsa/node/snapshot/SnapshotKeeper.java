@@ -2,8 +2,6 @@ package io.balsa.node.snapshot;
 
 import io.balsa.apply.AppliedSnapshot;
 import io.balsa.apply.ApplyAgent;
-import io.balsa.apply.SnapshotAgent;
-import io.balsa.apply.SnapshotResult;
 import io.balsa.consensus.Raft;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.consensus.progress.Progress;

@@ -1,6 +1,5 @@
 package io.balsa.node.snapshot;
 
-import io.balsa.apply.SnapshotAgent;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import java.util.Objects;

@@ -2,7 +2,6 @@ package io.balsa.node.snapshot;
 
 import io.balsa.disk.DiskFullException;
 import io.balsa.disk.StorageException;
-import io.balsa.snapshot.PartRequests;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotId;
 import io.balsa.snapshot.SnapshotReceiver;

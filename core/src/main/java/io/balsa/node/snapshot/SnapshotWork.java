@@ -1,7 +1,6 @@
 package io.balsa.node.snapshot;
 
 import io.balsa.apply.ApplyAgent;
-import io.balsa.apply.SnapshotAgent;
 import io.balsa.client.EgressRing;
 import io.balsa.log.LogOrigin;
 import io.balsa.log.SegmentedLog;

@@ -11,7 +11,7 @@
  *                     -- full disk -------->  OldSnapshots        deletes all except the newest
  *                     <---- free space -----  SnapshotSpace       limits the log, so that the next snapshot fits
  *   SnapshotExchange  -- SnapshotRing ----->  SnapshotTransfer    sends and receives files
- *                     <---- SnapshotRing ---
+ *                     <---- SnapshotRing ---  PartRequests        decides when to request which parts
  *   SnapshotRequests  -- requests --------->  SnapshotReads       reads parts of files for clients
  *                     <---- parts ----------
  * </pre>

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.apply.ReadQueue;
 import io.balsa.apply.SessionTable;
-import io.balsa.apply.SnapshotAgent;
 import io.balsa.client.EgressRing;
 import io.balsa.codec.EntryType;
 import io.balsa.consensus.Raft;

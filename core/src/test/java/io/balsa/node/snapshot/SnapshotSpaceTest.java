@@ -2,7 +2,6 @@ package io.balsa.node.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.apply.SnapshotAgent;
 import io.balsa.consensus.membership.Membership;
 import io.balsa.disk.SimDisk;
 import io.balsa.disk.StorageIdentity;

@@ -1,4 +1,4 @@
-package io.balsa.apply;
+package io.balsa.node.snapshot;
 
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotHead;

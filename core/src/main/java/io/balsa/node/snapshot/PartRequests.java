@@ -1,4 +1,4 @@
-package io.balsa.snapshot;
+package io.balsa.node.snapshot;
 
 /**
  * Decides which parts of a snapshot a receiver requests, and when. A few parts are always requested in advance. If no part arrives for some

@@ -1,5 +1,6 @@
-package io.balsa.apply;
+package io.balsa.node.snapshot;
 
+import io.balsa.apply.AppliedSnapshot;
 import io.balsa.snapshot.SnapshotFile;
 import io.balsa.snapshot.SnapshotStore;
 import io.balsa.snapshot.SnapshotWriter;

@@ -1,4 +1,4 @@
-package io.balsa.snapshot;
+package io.balsa.node.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
