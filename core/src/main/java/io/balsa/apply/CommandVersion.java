@@ -31,8 +31,8 @@ final class CommandVersion {
     }
 
     /**
-     * Activates the version in an entry. Ignores a version that is not higher than the active one, because a leader may write the same
-     * entry twice.
+     * Activates the command version that the cursor's entry contains. Ignores a version that is not higher than the active one, because a
+     * leader may write the same entry twice.
      */
     void onEntry(final LogCursor cursor) {
         PayloadLength.check(cursor, VersionEntryDecoder.BLOCK_LENGTH);
@@ -42,7 +42,7 @@ final class CommandVersion {
         inForce = Math.max(inForce, version);
     }
 
-    /** Activates the version of a snapshot that replaces the state. */
+    /** Activates the command version that is stored in a loaded snapshot. */
     void restore(final int version) {
         check(version);
         inForce = version;

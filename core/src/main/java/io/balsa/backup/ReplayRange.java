@@ -8,8 +8,8 @@ import io.balsa.log.EntryConsumer;
 import org.agrona.DirectBuffer;
 
 /**
- * Applies the entries of a log up to an index and a time. Ignores each entry that does not directly follow the last applied entry. Threading:
- * one owner.
+ * Applies the entries of a log until it reaches a given index or a given time. Ignores each entry that does not directly follow the last
+ * applied entry. Threading: one owner.
  */
 final class ReplayRange implements EntryConsumer {
     private final LogReplay replay;
@@ -20,7 +20,7 @@ final class ReplayRange implements EntryConsumer {
     /** Whether the next entry is after the time limit. */
     private boolean isEnded;
 
-    /** @param lastMs the range ends before the first entry that sets the clock to a later time */
+    /** @param lastMs the range ends before the first entry that sets the cluster's clock to a time after this value */
     ReplayRange(final LogReplay replay, final long lastIndex, final long lastMs) {
         this.replay = replay;
         this.lastIndex = lastIndex;

@@ -54,7 +54,7 @@ public final class EntryFrame {
     public static final int INVALID = -1;
 
     private static final int SEAL_LENGTH = Integer.BYTES;
-    /** The four bytes whose CRC32C is zero. A seal is the CRC32C of the bytes before it, XOR this value. */
+    /** The four bytes whose CRC32C is zero. A frame's seal (checksum) is this value XOR the CRC32C of the frame's other bytes. */
     private static final int EMPTY_SEAL = 0x9BE0_9BAB;
 
     private EntryFrame() {}
@@ -98,7 +98,7 @@ public final class EntryFrame {
         return buffer.getLong(offset + INDEX_OFFSET, BYTE_ORDER);
     }
 
-    /** Returns the seal of the frame at {@code offset}. */
+    /** Returns the seal (checksum) of the frame at {@code offset}. */
     public static int seal(final DirectBuffer buffer, final int offset) {
         return buffer.getInt(sealOffset(buffer, offset), BYTE_ORDER);
     }
@@ -128,12 +128,12 @@ public final class EntryFrame {
         buffer.putLong(offset + INDEX_OFFSET, index, BYTE_ORDER);
     }
 
-    /** Computes the seal of the frame at {@code offset} and writes it. The rest of the frame must be complete. */
+    /** Computes the seal (checksum) of the frame at {@code offset} and writes it. The rest of the frame must be complete. */
     public static void seal(final MutableDirectBuffer buffer, final int offset, final FrameChecksum checksum) {
         buffer.putInt(sealOffset(buffer, offset), computeSeal(buffer, offset, checksum), BYTE_ORDER);
     }
 
-    /** Returns the seal that the frame at {@code offset} should have. */
+    /** Returns the seal (checksum) that the frame at {@code offset} should have. */
     public static int computeSeal(final DirectBuffer buffer, final int offset, final FrameChecksum checksum) {
         return checksum.compute(buffer, offset, sealOffset(buffer, offset) - offset) ^ EMPTY_SEAL;
     }

@@ -44,7 +44,7 @@ final class LeaderReads {
         peers.clear();
     }
 
-    /** Turns the use of a lease on or off. After the lease was turned off, only rounds that start later can give a new lease. */
+    /** Turns lease reads on or off. Turning them off ends the current lease: a new lease needs a read round that starts afterwards. */
     void wantLease(final boolean isWanted) {
         if (isLeaseWanted && !isWanted) {
             rounds.forgetTimes();

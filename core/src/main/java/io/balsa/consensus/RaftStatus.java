@@ -72,8 +72,8 @@ public final class RaftStatus {
     }
 
     /**
-     * Returns the index of the first entry of {@code term}. Returns 0 if the entry at {@code index} does not have this term, or if the log
-     * no longer has the first entry.
+     * Returns the index of the first entry of {@code term}. Returns 0 if the entry at {@code index} does not have this term, or if the
+     * term's first entry is no longer in the log.
      */
     public long termStartIndex(final long index, final long term) {
         return state.terms().matches(index, term) ? state.terms().firstIndexOfTerm(index) : 0;
@@ -137,7 +137,7 @@ public final class RaftStatus {
 
     /**
      * Returns whether this node may answer its leader and can request reads. A node that has lost entries first waits until all other
-     * voters have confirmed that leader. This may take long, because one of those voters may not be running.
+     * voters have confirmed that they follow this leader. This may take long, because one of those voters may not be running.
      */
     public boolean mayAnswer() {
         return roles.lostEntries().mayAnswer();

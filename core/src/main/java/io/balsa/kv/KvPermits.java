@@ -31,8 +31,8 @@ final class KvPermits {
         final KvRange range = KvRange.key(bytes(request.buffer(), request.keyOffset(), request.keyLength()));
         return switch (request.operation()) {
             case KvRequestLayout.PUT, KvRequestLayout.DELETE -> rights.allows(user, range, true);
-            // These writes also need the right to read: the response shows the length of the value, or whether the
-            // value is as expected.
+            // These writes also need the right to read: the response reveals the length of the stored value, or the
+            // result of a comparison with the stored record.
             case KvRequestLayout.APPEND,
                     KvRequestLayout.COMPARE_VERSION,
                     KvRequestLayout.COMPARE_VALUE,

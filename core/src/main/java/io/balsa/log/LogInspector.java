@@ -462,7 +462,7 @@ public final class LogInspector {
         for (int i = reports.size() - 1; i >= 0; i--) {
             final SegmentReport last = reports.get(i);
             if (last.state() == State.MISSING || (last.state() != State.ACTIVE && last.damage() != null)) {
-                // This segment is already reported as missing or damaged, which explains any missing entries.
+                // This segment is already reported as missing or damaged. Do not report its lost entries again.
                 return;
             }
             if (last.state() == State.ACTIVE) {

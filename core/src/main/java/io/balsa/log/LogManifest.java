@@ -64,16 +64,16 @@ final class LogManifest implements AutoCloseable {
     private long baseIndex;
     private long baseTerm;
     private long durableIndex;
-    /** The {@link #durableIndex} stored in the slots. */
+    /** The {@link #durableIndex} that was last written to the file's two slots. */
     private long storedIndex;
-    /** The {@link #firstSegment} stored in the slots. It differs from {@code firstSegment} after a failed write. */
+    /** The {@link #firstSegment} that the file's two slots contain. It differs from {@code firstSegment} after a failed write. */
     private long storedFirstSegment;
 
     private final UnsafeBuffer noteSource = new UnsafeBuffer(ByteBuffer.allocateDirect(2 * Long.BYTES));
     private final FrameChecksum noteChecksum = new FrameChecksum();
     /** The 8-byte word of the file that stores the durable index after each sync of the log; null before the first sync. */
     private @Nullable DiskWord note;
-    /** Value that the 8-byte word {@code note} had when the file was opened. */
+    /** Value of {@code note} on disk when the file was opened. */
     private long foundWord;
     /** Number of times that {@code note} was set. */
     private long noteCount;
@@ -295,12 +295,14 @@ final class LogManifest implements AutoCloseable {
         }
     }
 
-    /** Durably lowers the durable index, before later entries are removed. The list of segments does not change. */
+    /**
+     * Lowers the durable index, and syncs the manifest. Call this before removing the later entries. The list of segments does not change.
+     */
     synchronized void cut(final long index) throws IOException {
         cut(lastSegment, index);
     }
 
-    /** Durably lowers the durable index and the number of the last segment, before later entries and segments are removed. */
+    /** Lowers the durable index and the last segment's number, and syncs the manifest. Call this before removing the later entries. */
     synchronized void cut(final long segment, final long index) throws IOException {
         // Store the values even if they are unchanged: an earlier call may have set them and then failed to sync.
         lastSegment = Math.min(lastSegment, segment);
@@ -330,14 +332,15 @@ final class LogManifest implements AutoCloseable {
 
     private void store() throws IOException {
         if (unforced) {
-            // Sync earlier writes first. If the pages of both slots had unsynced writes, a power cut could tear both.
+            // Sync earlier writes first. Otherwise both slots could have unsynced writes, and a power cut could damage
+            // both copies of the manifest.
             file.force();
         }
         storedIndex = durableIndex;
         do {
             sequence++;
-            // Skip any sequence number that would make the file's old 8-byte word look valid. Such a number can exist
-            // if the disk lost a confirmed write of the slots.
+            // The checksum in the file's 8-byte word covers the sequence number. Skip a number that would make the old
+            // word valid again. That can happen if the disk lost a synced write of the slots.
         } while (isOfNow(foundWord));
         encode();
         file.writeBoth(record);

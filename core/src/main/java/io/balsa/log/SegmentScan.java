@@ -47,7 +47,7 @@ final class SegmentScan {
         return true;
     }
 
-    /** Continues with the complete entry at a later offset, after damage. */
+    /** Skips a damaged part. The scan continues at {@code frameOffset}, where a complete entry must start. */
     void skipTo(final int frameOffset) {
         end = frameOffset;
         index = EntryFrame.index(buffer, frameOffset) - 1;

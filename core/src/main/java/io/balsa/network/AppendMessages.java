@@ -11,8 +11,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes append requests. The caller has already checked their heads. Checks the entries of a request, and passes the
- * request to the core. Then writes the entries that the core has accepted to the log.
+ * Decodes an append request, checks its entries, and passes the request to the core. If the core accepts entries, this class writes them to
+ * the log. The caller has already checked the message header.
  *
  * <p>Threading: the transport's thread. Ownership: buffers are borrowed for the call; entries are copied once, to the log. Allocates
  * nothing.
@@ -39,7 +39,7 @@ final class AppendMessages {
         this.counters = counters;
     }
 
-    /** From now on, removes the payloads of entries before it writes them, as a witness must. */
+    /** Switches to witness mode: payloads are removed from entries before the entries are written to the log. */
     void storeNoPayloads() {
         witnessEntries = new WitnessEntries();
     }
@@ -117,8 +117,8 @@ final class AppendMessages {
     }
 
     /**
-     * If the first entry of the message has term stamps (see {@code TermStamps}), compares them with the log. Returns
-     * whether entries were removed from the log as a result.
+     * Checks whether the first entry of the message shows that a term had two leaders, see {@code TermStamps}. If so, removes the other
+     * leader's entries from the log. Returns whether entries were removed.
      */
     private boolean removeOtherTerm(final int from, final long term, final long prevTerm) {
         final int offset = entries.offsetAfter(0);
@@ -131,8 +131,8 @@ final class AppendMessages {
     }
 
     /**
-     * Returns how many entries at the start of the message are already in the log, and so need not be written. It is enough to check the
-     * last of these entries (paper, 5.3).
+     * Returns how many entries at the start of the message are already in the log, and so need not be written. If the last of these entries
+     * has the same term in the log, the earlier ones match, too (paper, 5.3).
      */
     private int heldCount(final long prevIndex, final long entriesTerm, final int entryCount) {
         final long lastHeld = Math.min(prevIndex + entryCount, log.lastIndex());

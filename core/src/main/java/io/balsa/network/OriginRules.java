@@ -20,7 +20,7 @@ public interface OriginRules {
     /**
      * Receives the origin (the random id) of a peer's log.
      *
-     * @param unseenIndex the peer cannot tell whether its entries up to this index contained an origin
+     * @param unseenIndex the peer does not know whether its log entries up to this index stored an origin
      */
     default void onStatement(final int from, final Origin origin, final boolean isCommitted, final long unseenIndex) {}
 
@@ -41,7 +41,7 @@ public interface OriginRules {
         return false;
     }
 
-    /** Returns whether a peer's log and this node's log can have the same entry at an index. */
+    /** Returns whether the origins of the logs allow a peer and this node to have the same entry at an index. */
     default boolean canAgree(final int peerId, final long index) {
         return true;
     }

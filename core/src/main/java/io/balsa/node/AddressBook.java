@@ -27,12 +27,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class AddressBook {
     /**
-     * Maximum number of announcements. The announcements of former members are kept while the book has space, so that their ids are not
-     * used again.
+     * Maximum number of announcements. Up to this limit, the announcements of former members are kept, so that their ids are not reused.
      */
     static final int CAPACITY = 128;
 
-    /** Placeholder address for an announcement that only reserves an id. Every real address replaces it. */
+    /** Placeholder address that marks a node id as used while the node's address is not known. Every real address replaces it. */
     static final String UNKNOWN = "";
 
     private final NodeConfig config;
@@ -44,7 +43,7 @@ final class AddressBook {
     private int changeCount;
 
     /**
-     * Opens the book of a node.
+     * Creates the address book of a node.
      *
      * @param stored announcements that the node stored before its last stop
      * @param isNeeded returns whether the announcement of a node must not be discarded
@@ -70,7 +69,7 @@ final class AddressBook {
         }
     }
 
-    /** Returns how often the announcements have changed since the start. */
+    /** Returns how many times the announced addresses have changed since this object was created. */
     int changeCount() {
         return changeCount;
     }
@@ -143,8 +142,8 @@ final class AddressBook {
     }
 
     /**
-     * Adds an announcement that comes directly from the node that it describes. The announcement is valid even with a low generation,
-     * because that node may have lost its disk, where its last generation number was stored.
+     * Adds an announcement that comes directly from the node that it describes. Its address replaces the known address even if its
+     * generation number is lower, because that node may have lost the number with its disk.
      */
     void mergeFirstHand(final Announcement announcement) {
         final Announcement known = announced.get(announcement.nodeId());
@@ -158,8 +157,8 @@ final class AddressBook {
 
     /**
      * Handles a conflict: the other members know this node under an address that is not its actual one. If this node has announced an
-     * address, it announces that address again with a higher generation. If it has announced none, it does not correct the other address,
-     * because another machine may have replaced this node.
+     * address, it announces that address again with a higher generation. Otherwise this node announces nothing, because a machine at the
+     * other address may have replaced it.
      *
      * @return the other address, null if none has arrived since the last call
      */

@@ -66,8 +66,8 @@ final class CommandVersions {
     }
 
     /**
-     * Returns whether this leader has applied all entries of earlier leaders and its own last version entry. If so, no entry in the log can
-     * still activate another version.
+     * Returns whether this leader has applied all entries of earlier leaders, and its own last entry that activates a command version. If
+     * so, no entry in the log can still activate another version.
      */
     boolean isInForceKnown() {
         return !apply.isAwaitingRestore()

@@ -46,7 +46,7 @@ final class PreferredLeader {
     private long lastCommitIndex;
 
     /**
-     * Creates the check.
+     * Reads the priorities from the node's settings.
      *
      * @param stallTicks number of ticks after which a leader with a blocked disk steps down, 0 for no limit
      * @param isConnected returns whether a node is connected
@@ -85,9 +85,9 @@ final class PreferredLeader {
     private final class Successor {
         private final int nodeId;
         private long waitTicks = (long) FIRST_WAIT * electionTicks;
-        /** Number of ticks for which this successor has been a healthy follower. */
+        /** Number of ticks for which this preferred node has been a healthy follower. */
         private long steadyTicks;
-        /** Number of ticks for which this successor, or a node with a higher priority, has been leader. */
+        /** Number of consecutive ticks in which the leader had at least the priority of this preferred node. */
         private long ledTicks;
 
         Successor(final int nodeId) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>The logs of both nodes have the same origin (the random id of a log).
- *   <li>Both have the same build of the state machine, as far as its command version shows. Another build may compute another hash.
+ *   <li>Both state machines report the same command version. Builds with different versions may compute different hashes.
  *   <li>Both have reached the index by applying entries, and not just by loading a snapshot.
  * </ul>
  *
@@ -36,7 +36,7 @@ final class StateComparison implements StateHashHandler {
     private final ApplyAgent apply;
     private final StateHashes own;
     private final NodeCounters counters;
-    /** All nodes that were connected since the start. */
+    /** All peers that have been connected at any time since this node started. */
     private Replica[] others = {};
 
     private long comparedIndex;

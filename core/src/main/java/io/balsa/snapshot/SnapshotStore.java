@@ -54,8 +54,8 @@ public final class SnapshotStore {
     public static final long NO_LOG = Long.MAX_VALUE;
 
     /**
-     * Free space that a new snapshot must leave on a copy-on-write file system. The log stops growing earlier, at a higher limit of free
-     * space. So a small snapshot can still be written when the log has no more room.
+     * Free space that a new snapshot must leave on a copy-on-write file system. The log must leave more free space than this. So a small
+     * snapshot still fits when the log can no longer grow.
      */
     static final long LEAST_BYTES_TO_OVERWRITE = 16 << 20;
 
@@ -134,7 +134,7 @@ public final class SnapshotStore {
             final Path file = files.get(i);
             try (SnapshotReader reader = SnapshotReader.open(disk, file)) {
                 if (whole.isEmpty()) {
-                    // Check the whole file now. Once the state machine loads it, no other snapshot can be chosen.
+                    // Verify the whole file now, while the node can still fall back to an older snapshot.
                     reader.verify();
                 }
                 whole.add(0, reader.file());
@@ -237,17 +237,17 @@ public final class SnapshotStore {
     }
 
     /**
-     * Returns the index up to which the log may be deleted. All kept snapshots can be used only if the log contains the entries after the
-     * oldest one. The result is 0 until the store has the configured number of snapshots. Until then, the empty initial state counts as the
-     * oldest snapshot. After {@link #keepOnlyNewest}, no entry before the remaining snapshot is needed.
+     * Returns the index up to which the log may be deleted. The log must keep all entries after the oldest snapshot, so that the node can
+     * fall back to it. The result is 0 until the store has the configured number of snapshots. Until then, the empty initial state counts
+     * as the oldest snapshot. After {@link #keepOnlyNewest}, no entry before the remaining snapshot is needed.
      */
     public long neededAfter() {
         return Math.max(sufficientIndex, retained.size() < config.retainedCount() ? 0 : oldestIndex());
     }
 
     /**
-     * Returns by how many bytes the next snapshot can exceed the newest one and still fit on the disk. Older snapshots count as free space,
-     * because {@link #write} deletes them if necessary. The result is negative if the next snapshot must be shorter. Any thread.
+     * Returns the free bytes on the disk minus the length of the newest snapshot. Older snapshots count as free space, because
+     * {@link #write} deletes them if necessary. A negative result means that another snapshot of that length does not fit. Any thread.
      */
     public long spareBytes() {
         final List<SnapshotFile> files = retained;
@@ -298,7 +298,7 @@ public final class SnapshotStore {
         }
         final Path file = directory.resolve(name(head.index(), head.term()) + UNFINISHED);
         if (disk.exists(file)) {
-            // An earlier attempt failed, and its file could not be deleted then.
+            // Delete the file that an earlier, failed attempt has left.
             disk.delete(file);
         }
         return SnapshotWriter.create(disk, file, head, this);
@@ -395,8 +395,8 @@ public final class SnapshotStore {
     }
 
     /**
-     * Durably deletes the snapshots after an index, because they belong to another log. A snapshot that is being received is not published
-     * either, see {@link SnapshotReceiver#offeredAt}.
+     * Durably deletes the snapshots after an index, because they belong to another log. If a snapshot is being received, that transfer will
+     * fail, see {@link SnapshotReceiver#offeredAt}.
      *
      * @throws StorageException if a file cannot be deleted
      */

@@ -87,8 +87,8 @@ public interface StateMachine extends AutoCloseable {
      * <p>After a restart, the node loads its newest snapshot, if there is one, and applies all later commands again. So if the state is in a
      * database, the state machine must discard the data that was flushed before the restart.
      *
-     * @param appliedIndex index of the last applied entry. The next entry may cause timers to expire, and some of these
-     *     timers may already have been handled in this batch
+     * @param appliedIndex index of the last applied entry. The state may also include a part of the next entry: this batch may have handled
+     *     some of the timers that expire with that entry
      */
     default void onBatchEnd(final long appliedIndex) {}
 
@@ -108,8 +108,8 @@ public interface StateMachine extends AutoCloseable {
 
     /**
      * Executes a linearizable query. Must not change the state. If it throws an exception or {@link Error}, the client
-     * gets the message and the node continues. If the node stopped, the client would repeat the query on the other
-     * nodes, and they would stop, too.
+     * gets the message and the node continues. The node does not stop, because the client would then repeat the query on the other nodes
+     * and stop them, too.
      */
     void query(DirectBuffer query, int offset, int length, ResponseWriter response);
 

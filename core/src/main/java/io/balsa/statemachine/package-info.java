@@ -20,17 +20,17 @@
  * <p>A node must apply each committed command. If it cannot, it stops, and stops again at the same command after a restart. All nodes apply
  * the same commands, so the whole cluster would stop.
  *
- * <p>So a state machine must report a lack of memory earlier. The leader calls {@code StateMachine.canTake} before it
- * accepts a command. If little memory is left, the leader rejects commands that would make the state larger. Queries
- * and deletions still work. A follower may have less memory than its leader. {@code StateMemory} then allocates memory
- * beyond the follower's limit, so that the follower can still apply the command.
+ * <p>So a state machine must report a lack of memory before the command is added to the log. The leader calls {@code StateMachine.canTake}
+ * before it accepts a command. If little memory is left, the leader rejects commands that would make the state larger. Queries and
+ * deletions still work. A follower may have less memory than its leader. {@code StateMemory} then allocates memory beyond the follower's
+ * limit, so that the follower can still apply the command.
  *
  * <h2>Buffers in snapshots</h2>
  *
- * <p>The code that writes or loads a snapshot must not be the first to use a class of Agrona buffers. If a process has loaded only
- * {@code UnsafeBuffer}, the JIT compiler calls its methods directly. If another class is loaded later, such as {@code ExpandableArrayBuffer},
- * the JVM discards all compiled code that contains these direct calls. This affects the whole commit path, and clients wait until the code is
- * compiled again. Balsa itself uses only {@code UnsafeBuffer}. A state machine that needs another buffer class should create an instance in its
+ * <p>Snapshot code must not use an Agrona buffer class that the JVM has not loaded yet. If a process has loaded only {@code UnsafeBuffer},
+ * the JIT compiler calls its methods directly. If another class is loaded later, such as {@code ExpandableArrayBuffer}, the JVM discards
+ * all compiled code that contains these direct calls. This affects the whole commit path, and clients wait until the code is compiled
+ * again. Balsa itself uses only {@code UnsafeBuffer}. A state machine that needs another buffer class should create an instance in its
  * constructor.
  */
 @NullMarked

@@ -54,7 +54,7 @@ final class TlsKey extends AbstractSelectionKey {
     }
 
     /**
-     * Called after the selector has taken this key from its queue of keys with unread bytes. Returns whether there are still bytes to read.
+     * Returns whether the channel still has bytes to read. The selector calls this after it has dequeued this key.
      */
     boolean takeUnread() {
         isQueued = false;
@@ -62,12 +62,12 @@ final class TlsKey extends AbstractSelectionKey {
         return ready != 0;
     }
 
-    /** Called when the inner channel is ready. Returns whether the owner must be notified. */
+    /** Called when the wrapped channel is ready. Returns whether the selector must report this key as ready. */
     boolean takeReady() {
         return isValid() && innerKey.isValid() && takeReady(innerKey.readyOps());
     }
 
-    /** Called when the channel can continue its handshake. Returns whether the owner must be notified. */
+    /** Called when the channel can continue its handshake. Returns whether the selector must report this key as ready. */
     boolean takeResumed() {
         return isValid() && takeReady(OP_READ);
     }

@@ -63,7 +63,7 @@ interface StoreAccess {
         return wrapping(this, bytes);
     }
 
-    /** Returns an object that sends the gateway's own queries. These queries have all rights, but only on this node. */
+    /** Returns an object that sends the gateway's own queries. This node executes them locally, with all rights. */
     default StoreAccess asGateway() {
         final StoreAccess outer = this;
         return new StoreAccess() {

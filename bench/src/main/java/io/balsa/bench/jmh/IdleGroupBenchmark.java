@@ -29,7 +29,7 @@ public class IdleGroupBenchmark {
     private InProcessGroup group;
     private InProcessGroup silent;
 
-    /** Starts two groups of three members. In the second group, heartbeats are so rare that their cost does not matter. */
+    /** Starts two groups of three members. The second group has a very long election timeout, so its members can tick without messages. */
     @Setup
     public void start() {
         group = new InProcessGroup(3, 0, false, config -> config.ticks(10 * heartbeatTicks, heartbeatTicks));

@@ -35,7 +35,7 @@ public final class KvPort implements CommandPort, ReplyHandler, AutoCloseable {
         client = new PipelinedClient(config, this);
     }
 
-    /** Starts another load, whose tags start at 0 again. */
+    /** Starts another benchmark load on the same session. The tags (numbers) of its commands start at 0 again. */
     public void begin(final KvCommands next) {
         commands = next;
         isFirst = true;

@@ -35,7 +35,7 @@ final class Continuation {
         this.plan = plan;
     }
 
-    /** Returns the record of the comparison, with its question updated for the next look. */
+    /** Returns the record of the comparison, with the number of looks (judgements) increased by one. */
     ComparisonRecord record() {
         return record;
     }
@@ -49,7 +49,7 @@ final class Continuation {
 
     /**
      * Returns the number of blocks that must run even if the time is over. A block runs one pair of forks for each benchmark. With fewer
-     * blocks, a benchmark could not show a change.
+     * blocks, some benchmark would have too few pairs for a significant result.
      */
     int fewestBlocks() {
         final int fewestPairs = open().stream()
@@ -62,8 +62,8 @@ final class Continuation {
     }
 
     /**
-     * Returns whether a benchmark has enough forks. Its result must be precise, and it must have at least as many forks as the previous
-     * verdicts estimated to be necessary.
+     * Returns whether a benchmark has enough forks. The confidence interval must be narrow enough, and the benchmark must have run all
+     * forks that its previous verdicts recommended.
      */
     boolean isKnown(final String key, final List<ForkRecord> added) {
         return pairs(key, added)

@@ -3,7 +3,7 @@ package io.balsa.compare.history;
 import io.balsa.compare.fork.ForkRecord;
 import io.balsa.compare.verdict.Quantity;
 
-/** The heap bytes that an operation allocates, on the scale of {@link Figure#log}. */
+/** The heap bytes that an operation allocates. They are compared as {@code log(1 + bytes)}, see {@link Figure#log}. */
 final class AllocatedBytes implements Quantity {
     @Override
     public String figure() {

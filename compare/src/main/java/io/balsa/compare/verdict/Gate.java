@@ -9,8 +9,8 @@ import java.util.Locale;
  * Judges all benchmarks of a comparison together. With more benchmarks, it is more likely that one of them looks slower by chance.
  *
  * <p>Holm's adjustment is therefore applied to the p-values of all benchmarks. A verdict "slower" or "faster" is withdrawn if its adjusted
- * p-value is above {@link Question#alpha}. If the code is identical, this limits the probability that the comparison reports any change.
- * The limit does not depend on the number of benchmarks, nor on correlations between them.
+ * p-value is above {@link Question#alpha}. This limits the probability that a comparison of identical code reports any change. The limit
+ * does not depend on the number of benchmarks, nor on correlations between them.
  *
  * <p>The verdict "not slower by more than the margin" needs no adjustment. A comparison passes only if every benchmark is proven not to be
  * slower by more than the margin.
@@ -54,7 +54,7 @@ public final class Gate {
         }
         return judge(family, question).stream()
                 .map(verdict ->
-                        verdict.with(null, List.of())) // More forks do not reduce the difference between two sessions.
+                        verdict.with(null, List.of())) // Do not advise more forks: they cannot remove drift over time.
                 .toList();
     }
 

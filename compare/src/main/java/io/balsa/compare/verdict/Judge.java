@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers the {@link Question} for one benchmark, and gives the reasons. */
 public final class Judge {
-    /** A verdict recommends more forks only if the needed number is at most this multiple of the current number. */
+    /** A verdict does not recommend more forks if their number would have to grow by more than this factor. */
     private static final int MOST_TIMES_MORE = 10;
 
     /**
@@ -21,7 +21,7 @@ public final class Judge {
 
     private Judge() {}
 
-    /** Judges pairs of forks that took turns. */
+    /** Judges one benchmark from pairs of forks. The two forks of a pair ran their iterations in turns. */
     public static Verdict paired(final ForkPairs pairs, final Question question) {
         final List<ForkRecord> armA = pairs.armA();
         final List<ForkRecord> armB = pairs.armB();
@@ -97,7 +97,7 @@ public final class Judge {
                 .with(null, remarks);
     }
 
-    /** Returns the question for forks of two different sessions. Its margin is at least 10%. */
+    /** Returns the question with a margin of at least 10%, for arms that were measured at different times. */
     static Question betweenSessions(final Question question) {
         return question.within(Math.max(BETWEEN_SESSIONS, question.margin()));
     }
@@ -119,8 +119,8 @@ public final class Judge {
                 margin,
                 null,
                 List.of(metric + " of B against A: " + estimate, margin.toString()));
-        // Check the wall time, too. If the new code waits only briefly, the comparison may still use processor time,
-        // which does not include the wait.
+        // If the verdict is based on processor time, check the wall time, too. Processor time does not show a short
+        // wait that the new code has added.
         if (twin == null || metric == Metric.WALL_TIME) {
             return verdict;
         }

@@ -35,7 +35,7 @@
  * <p><b>The compared values.</b> A {@link io.balsa.compare.verdict.Quantity} is compared. This is processor time if both arms compute all
  * the time, and otherwise wall time ({@link io.balsa.compare.verdict.Metric}). For benchmarks that time single operations, the
  * {@link io.balsa.compare.verdict.Percentile percentiles} are compared, too. All quantities use the same test; percentiles have wider
- * margins. For sleeps of threads, their number is compared, not their duration ({@link io.balsa.compare.verdict.Sleeps}).
+ * margins. The comparison also counts how often threads sleep, but not for how long ({@link io.balsa.compare.verdict.Sleeps}).
  *
  * <p><b>The number of forks.</b> Some benchmarks vary much more than others. A benchmark stops when its interval is at most half as wide as
  * its margin, and the other benchmarks get its time ({@link io.balsa.compare.verdict.Precision}).

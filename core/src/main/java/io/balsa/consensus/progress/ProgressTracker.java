@@ -89,7 +89,7 @@ public final class ProgressTracker {
         groupCommit = on;
     }
 
-    /** Returns whether the commit rule for zones is turned on. {@code ZoneQuorum} describes the rule and when it is not checked. */
+    /** Returns whether a commit needs voters in two zones. {@code ZoneQuorum} describes this rule and its exceptions. */
     public boolean groupCommit() {
         return groupCommit;
     }
@@ -135,7 +135,7 @@ public final class ProgressTracker {
         return membership.slotOf(nodeId);
     }
 
-    /** Returns the progress of the member in a slot. The progress exists only after this node has first become leader. */
+    /** Returns the progress of the member in a slot. Must not be called if this node has never been leader. */
     public Progress progressAt(final int slot) {
         return progressBySlot[slot];
     }
@@ -160,7 +160,10 @@ public final class ProgressTracker {
         }
     }
 
-    /** Returns the highest index that is durable on a quorum. With {@code groupCommit}, it must also satisfy {@code ZoneQuorum}. */
+    /**
+     * Returns the highest index that is durable on a quorum. With {@code groupCommit}, the entry must also be durable in two zones, see
+     * {@code ZoneQuorum}.
+     */
     public long committedIndex() {
         for (int slot = 0; slot < valueBySlot.length; slot++) {
             valueBySlot[slot] = progressBySlot[slot].matchIndex();

@@ -33,8 +33,8 @@ final class ChangeLog {
     static final int UNKNOWN_CHAIN = -1;
 
     /**
-     * A page counts as full when its changes, including their large values, reach this length in bytes. Without this limit, discarding one
-     * page could remove a lot of history.
+     * A page counts as full when its changes, including their large values, reach this length in bytes. History is discarded in whole
+     * pages, so this limits how much is discarded at once.
      */
     private static final int MOST_BYTES = 256 << 10;
 
@@ -155,14 +155,14 @@ final class ChangeLog {
         return page(firstKept);
     }
 
-    /** Forgets the oldest page that is kept. */
+    /** Discards the oldest page of the history. Its memory is freed later. */
     void forgetPage() {
         keptBytes -= firstKept().bytes;
         forgottenBytes += firstKept().bytes;
         firstKept++;
     }
 
-    /** Returns the oldest forgotten page that is not released yet. There must be one, see {@link #hasForgotten}. */
+    /** Returns the oldest page that was discarded from the history, but still uses memory. There must be one, see {@link #hasForgotten}. */
     ChangePage forgotten() {
         return page(oldest);
     }
@@ -181,7 +181,7 @@ final class ChangeLog {
         return oldest << OFFSET_BITS;
     }
 
-    /** Releases the oldest page, which must be forgotten. */
+    /** Frees the memory of the oldest page. The page must already be discarded from the history. */
     void release() {
         forgottenBytes -= forgotten().bytes;
         arena.free(page(oldest).id);
@@ -193,7 +193,9 @@ final class ChangeLog {
         return firstKept < end ? firstKept << OFFSET_BITS : END;
     }
 
-    /** Returns the place of the first unreleased change with this revision or a higher one. Returns {@link #END} if there is none. */
+    /**
+     * Returns the place of the first change that is still in memory and has at least this revision. Returns {@link #END} if there is none.
+     */
     long find(final long revision) {
         long low = oldest;
         long high = end;
@@ -226,7 +228,7 @@ final class ChangeLog {
     }
 
     /**
-     * Returns the place of a key's first change at or after the place {@code bound}.
+     * Returns the place (position in the history) of a key's oldest change that is not before {@code bound}.
      *
      * @param last place of the key's last change, at or after the bound
      * @param bound a place in a page whose memory is not released yet

@@ -30,7 +30,9 @@ final class PageArena implements AutoCloseable {
     private final int pageLength;
     private final List<StateMemory> chunks = new ArrayList<>();
     private final PageTable table = new PageTable();
-    /** Free list, by page number. It is not stored in the pages themselves, because their memory may be frozen. */
+    /**
+     * Free list, by page number. It is not stored in the pages themselves, because a snapshot may still read the memory of a freed page.
+     */
     private int[] nextFree = new int[FIRST_PAGE];
     /** Stack of unused memory blocks. They come from a new chunk, or are left over from a released snapshot. */
     private UnsafeBuffer[] spares = new UnsafeBuffer[0];
@@ -170,7 +172,7 @@ final class PageArena implements AutoCloseable {
     }
 
     /** If the reader has released its snapshot, makes the memory that only the snapshot used available again. */
-    @SuppressWarnings("ReferenceEquality") // the same memory, not the same content
+    @SuppressWarnings("ReferenceEquality") // Compares buffers by identity, not by content.
     private void takeBack() {
         final FrozenPages pages = frozen;
         if (pages == null || !pages.isReleased()) {

@@ -37,8 +37,8 @@ final class TreeBalance {
     }
 
     /**
-     * Does one step to make room in the leaf of a path. Splits the lowest page whose parent has room for another child, or adds a new root
-     * if no parent has room. The path is invalid afterwards. The caller must seek again, and repeat this call until there is room.
+     * Splits one page on the path to a full leaf: the lowest page whose parent has room for another child. If no parent has room, adds a
+     * new root instead. The path is invalid afterwards. The caller must seek again, and repeat this call until the leaf has room.
      */
     void split(final TreePath path) {
         int step = path.height() - 1;
@@ -81,8 +81,8 @@ final class TreeBalance {
     }
 
     /**
-     * Returns the first slot that moves to the new page. Normally, this slot divides the bytes of the page in half. If entries are inserted
-     * in key order, the slot is near the end instead, so that the old page stays full.
+     * Returns the first slot that moves to the new page. Normally, this slot divides the bytes of the page in half. If keys are inserted in
+     * ascending order, the slot is near the end instead. The old page gets no more keys then, so it should stay full.
      *
      * @param least minimum number of slots to move, so that both pages have a key
      */
@@ -101,7 +101,7 @@ final class TreeBalance {
         return slot;
     }
 
-    /** Returns the length of the shortest prefix of a key that distinguishes it from the previous key in the leaf. */
+    /** Returns how many leading bytes of the key in {@code slot} are needed to distinguish it from the previous key. */
     private static int separatorLength(final UnsafeBuffer leaf, final int slot) {
         final int compared = Math.min(keyLength(leaf, slot - 1), keyLength(leaf, slot));
         return KeyOrder.mismatch(leaf, keyOffset(leaf, slot - 1), leaf, keyOffset(leaf, slot), compared) + 1;

@@ -152,13 +152,14 @@ final class ClusterBackup {
             final StorageIdentity found = DirectoryInspector.identityOf(disk, directory);
             return found.clusterId() == status.clusterId() && found.nodeId() == status.nodeId();
         } catch (final StorageException e) {
-            // The ids in the directory cannot be read, so the directory belongs to another program or user.
+            // The cluster id and node id cannot be read, so do not treat this directory as the node's.
             return false;
         }
     }
 
     /**
-     * Asks one node after the other for a snapshot, until one accepts. A follower fails if it cannot get the commit index from its leader.
+     * Asks one node after the other for a snapshot, until one accepts. The request fails on a follower that cannot get the commit index
+     * from its leader.
      */
     private static SnapshotPromise askForSnapshot(
             final Deque<SnapshotPromise> nodes,

@@ -85,8 +85,8 @@ final class JoinedNode extends ClusterFolder {
     }
 
     /**
-     * Returns this node's own address if it is running, because the node knows the current members. Otherwise, returns the addresses of the
-     * members in its settings. These members may have moved or left the cluster.
+     * If the node is running, returns only its own address: a client can ask it for the current members. Otherwise, returns the addresses
+     * of the members in the node's settings. These members may have moved or left the cluster.
      */
     @Override
     public String clientAddresses() {

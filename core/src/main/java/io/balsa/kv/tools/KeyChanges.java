@@ -29,7 +29,7 @@ final class KeyChanges {
     }
 
     /**
-     * Prints the changes. Returns a note about what the log does not show; null if there is nothing to note.
+     * Prints the changes. Returns a note if the log has no change of the key or may lack older changes; otherwise null.
      *
      * @param replay applies a log to a state machine, and returns the index of the snapshot at which the replay began
      * @param setting name of the setting that decides how much of the log is kept

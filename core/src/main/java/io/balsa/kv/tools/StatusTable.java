@@ -135,7 +135,7 @@ final class StatusTable {
                 adviceOnDifferences(counts));
     }
 
-    /** Returns which nodes to replace. A node is wrong if it differs from most members, and those members agree with each other. */
+    /** Returns advice on which nodes to replace. A node counts as wrong if its state differs from a state that most members share. */
     private String adviceOnDifferences(final Map<Integer, Integer> counts) {
         final long replicas = rows.stream()
                 .filter(row -> row.report == null || !row.report.isWitness())

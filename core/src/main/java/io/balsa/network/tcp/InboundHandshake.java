@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An incoming connection whose handshake is not complete. There is a fixed number of these objects, each with space for a single Hello or Introduction.
+ * An incoming connection whose handshake is not complete. There is a fixed number of these objects, each with space for one handshake
+ * message (Hello or Introduction).
  *
  * <p>Threading: the transport's thread.
  */
