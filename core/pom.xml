@@ -269,7 +269,7 @@
             <include>io/balsa/kv/KvWatch.java</include>
             <include>io/balsa/kv/KvWatcher.java</include>
             <include>io/balsa/kv/KvWrite.java</include>
-            <include>io/balsa/kv/store/HistoryLimits.java</include>
+            <include>io/balsa/kv/history/HistoryLimits.java</include>
             <include>io/balsa/monitoring/Metric.java</include>
             <include>io/balsa/monitoring/MonitoringPort.java</include>
             <include>io/balsa/monitoring/TimeDistribution.java</include>

@@ -1,5 +1,5 @@
 /**
- * Balsa, a Raft library. Packages that are not exported are internal, and may change in any release.
+ * Balsa, a Raft library. Applications use the classes that the Javadoc describes. The module exports the packages of these classes.
  *
  * <p>The JVM needs the flag {@code --add-opens java.base/jdk.internal.misc=org.agrona}.
  */
@@ -15,7 +15,9 @@ module io.balsa.core {
     // Only the command-line tools use the next two modules, so an application does not need them.
     requires static info.picocli;
     requires static com.fasterxml.jackson.databind;
-    opens io.balsa.kv.tools to info.picocli;
+
+    opens io.balsa.kv.tools to
+            info.picocli;
 
     // A service, its nodes and its clients
     exports io.balsa.statemachine;
@@ -26,11 +28,11 @@ module io.balsa.core {
     exports io.balsa.tls;
     exports io.balsa.monitoring;
     exports io.balsa.backup;
-    exports io.balsa.archive;
 
     // The key-value store
     exports io.balsa.kv;
-    exports io.balsa.kv.store;
+    exports io.balsa.kv.history;
+
     uses io.balsa.kv.KvGateway;
 
     // The algorithm alone
@@ -38,9 +40,8 @@ module io.balsa.core {
     exports io.balsa.consensus.membership;
     exports io.balsa.consensus.progress;
 
-    // Types in the settings and the status of a node, and in its Environment
+    // A few types in the settings and the status of a node, and in backups
     exports io.balsa.disk;
     exports io.balsa.log;
-    exports io.balsa.network;
     exports io.balsa.codec.sbe.client;
 }

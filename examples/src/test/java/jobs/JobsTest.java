@@ -7,7 +7,7 @@ import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
 import io.balsa.client.EventHandler;
-import io.balsa.network.FreePorts;
+import io.balsa.client.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;

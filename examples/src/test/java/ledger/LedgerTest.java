@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.balsa.client.BalsaClient;
-import io.balsa.network.FreePorts;
+import io.balsa.client.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.RaftNode;
 import io.balsa.typed.TypedClient;

@@ -29,7 +29,7 @@
  *
  * <p>A program that has its own transport from clients to a node implements {@link io.balsa.client.ClientPort}. It passes requests to the
  * node on the {@link io.balsa.client.IngressRing}, and gets the answers from the {@link io.balsa.client.EgressRing}. The default
- * implementation of the port is in {@code io.balsa.gateway}.
+ * implementation of the port is in {@code io.balsa.gateway}. Such a program must use the class path, not the module path.
  *
  * <p>The protocol is described in {@code client.xml}.
  */

@@ -3,7 +3,7 @@ package io.balsa.kv;
 import io.balsa.client.BalsaClient;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ReadMode;
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.balsa.kv;
 
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.statemachine.ResponseWriter;
 

@@ -1,7 +1,7 @@
 package io.balsa.kv;
 
 import io.balsa.codec.BufferAccess;
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.store.RevisionStore;
 import io.balsa.kv.store.StoreHash;
 import io.balsa.kv.store.StoreLoader;

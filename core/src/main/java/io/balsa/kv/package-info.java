@@ -12,7 +12,7 @@
  *     KvChangeFeed   changes since a revision
  *     KvAccess       users, their tokens, and what their roles permit (KvRights)
  *     KvAlarms       alarms that clients have raised
- *     store/         the off-heap trees and the history
+ *     store/         the off-heap trees and the history; history/ has the limits that clients set
  *     KvRequest*     layout, encoder and validated view of requests
  *     KvResponse*    layout of responses
  *   KvClient         typed calls over BalsaClient

@@ -3,7 +3,7 @@ package io.balsa.kv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.time.Duration;

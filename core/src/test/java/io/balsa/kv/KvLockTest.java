@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.balsa.client.ClientConfig;
 import io.balsa.client.NoLeaderException;
 import io.balsa.client.ReadMode;
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.testing.Spin;
 import java.nio.file.Path;
 import java.time.Duration;

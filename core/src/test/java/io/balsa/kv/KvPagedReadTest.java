@@ -3,7 +3,7 @@ package io.balsa.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.testing.Seeds;
 import java.util.Arrays;
 import java.util.Iterator;

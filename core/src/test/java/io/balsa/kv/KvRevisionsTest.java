@@ -10,7 +10,7 @@ import io.balsa.kv.RevisionModel.Put;
 import io.balsa.kv.RevisionModel.Range;
 import io.balsa.kv.RevisionModel.Read;
 import io.balsa.kv.RevisionModel.Txn;
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.statemachine.StateSnapshot;
 import io.balsa.testing.MemorySnapshot;
 import io.balsa.testing.Seeds;

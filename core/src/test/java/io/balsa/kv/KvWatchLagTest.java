@@ -2,7 +2,7 @@ package io.balsa.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.testing.Spin;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.client.ClientConfig;
 import io.balsa.client.ClientException;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.kv.store.BPlusTree;
 import io.balsa.kv.store.FrozenTree;
-import io.balsa.kv.store.HistoryLimits;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;

@@ -1,6 +1,6 @@
 package io.balsa.testing;
 
-import io.balsa.network.FreePorts;
+import io.balsa.client.FreePorts;
 
 /**
  * Ports for nodes whose addresses must be known before they listen, and that may stop and start again.

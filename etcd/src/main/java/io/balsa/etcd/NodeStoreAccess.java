@@ -11,7 +11,7 @@ import io.balsa.kv.KvLogin;
 import io.balsa.kv.KvResponses;
 import io.balsa.kv.KvState;
 import io.balsa.kv.KvStatus;
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.node.RaftNode;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

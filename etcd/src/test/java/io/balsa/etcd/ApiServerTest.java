@@ -2,7 +2,7 @@ package io.balsa.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.network.FreePorts;
+import io.balsa.client.FreePorts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;

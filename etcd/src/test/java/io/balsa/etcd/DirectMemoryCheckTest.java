@@ -3,7 +3,7 @@ package io.balsa.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.balsa.network.FreePorts;
+import io.balsa.client.FreePorts;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import java.io.IOException;

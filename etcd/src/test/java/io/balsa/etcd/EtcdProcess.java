@@ -1,6 +1,6 @@
 package io.balsa.etcd;
 
-import io.balsa.network.FreePorts;
+import io.balsa.client.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.balsa.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.balsa.network.FreePorts;
+import io.balsa.client.FreePorts;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;

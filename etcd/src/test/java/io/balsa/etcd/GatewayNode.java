@@ -1,8 +1,8 @@
 package io.balsa.etcd;
 
+import io.balsa.client.FreePorts;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.log.SyncPolicy;
-import io.balsa.network.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;

@@ -3,8 +3,8 @@ package io.balsa.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.balsa.client.FreePorts;
 import io.balsa.kv.tools.TestAuthority;
-import io.balsa.network.FreePorts;
 import io.balsa.node.RaftNode;
 import io.balsa.tls.TlsMode;
 import io.etcd.jetcd.api.KeyValue;

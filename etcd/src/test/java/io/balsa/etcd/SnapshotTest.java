@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
+import io.balsa.client.FreePorts;
 import io.balsa.client.ReadMode;
 import io.balsa.etcd.ApiClient.Call;
 import io.balsa.kv.KvLeaseLayout;
 import io.balsa.kv.KvPut;
 import io.balsa.kv.KvTxn;
-import io.balsa.network.FreePorts;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;

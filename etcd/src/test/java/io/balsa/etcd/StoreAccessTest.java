@@ -21,7 +21,7 @@ import io.balsa.kv.KvStatus;
 import io.balsa.kv.KvTxn;
 import io.balsa.kv.KvTxnResult;
 import io.balsa.kv.KvUsers;
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

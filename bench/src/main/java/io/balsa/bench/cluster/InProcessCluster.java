@@ -1,10 +1,10 @@
 package io.balsa.bench.cluster;
 
 import io.balsa.client.ClientConfig;
+import io.balsa.client.FreePorts;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.kv.tools.ClusterException;
 import io.balsa.kv.tools.NodeProfile;
-import io.balsa.network.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;

@@ -1,7 +1,7 @@
 package io.balsa.bench.jmh;
 
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

@@ -4,7 +4,7 @@ import io.balsa.kv.KvHistory;
 import io.balsa.kv.KvRequestEncoder;
 import io.balsa.kv.KvRequestLayout;
 import io.balsa.kv.KvStateMachine;
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.statemachine.CommittedCommand;
 import io.balsa.statemachine.ResponseWriter;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package io.balsa.bench.jmh;
 
 import io.balsa.bench.log.TemporaryFolder;
 import io.balsa.client.ClientConfig;
+import io.balsa.client.FreePorts;
 import io.balsa.codec.EntryFrame;
-import io.balsa.network.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.NodeSetting;

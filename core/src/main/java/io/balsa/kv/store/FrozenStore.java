@@ -1,5 +1,6 @@
 package io.balsa.kv.store;
 
+import io.balsa.kv.history.HistoryLimits;
 import java.util.List;
 
 /**

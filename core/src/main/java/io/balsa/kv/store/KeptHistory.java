@@ -2,6 +2,7 @@ package io.balsa.kv.store;
 
 import static io.balsa.kv.store.PageArena.NO_PAGE;
 
+import io.balsa.kv.history.HistoryLimits;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -2,6 +2,7 @@ package io.balsa.kv.store;
 
 import static io.balsa.kv.store.PageArena.NO_PAGE;
 
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.statemachine.StateHash;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;

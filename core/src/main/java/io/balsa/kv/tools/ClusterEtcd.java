@@ -1,6 +1,6 @@
 package io.balsa.kv.tools;
 
-import io.balsa.network.FreePorts;
+import io.balsa.client.FreePorts;
 import io.balsa.node.Member;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.balsa.kv.tools;
 
-import io.balsa.network.FreePorts;
+import io.balsa.client.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.balsa.kv.tools;
 
 import io.balsa.client.ClientException;
+import io.balsa.client.FreePorts;
 import io.balsa.client.StatusProbe;
 import io.balsa.client.StatusReport;
-import io.balsa.network.FreePorts;
 import io.balsa.network.OwnHost;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;

@@ -8,7 +8,7 @@ import io.balsa.client.ClusterChange;
 import io.balsa.kv.InProcessNodes;
 import io.balsa.kv.KvClient;
 import io.balsa.kv.KvTxn;
-import io.balsa.kv.store.HistoryLimits;
+import io.balsa.kv.history.HistoryLimits;
 import io.balsa.testing.Background;
 import io.balsa.testing.Ports;
 import io.balsa.testing.Spin;

@@ -2,9 +2,9 @@ package io.balsa.monitoring.micrometer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.balsa.client.FreePorts;
 import io.balsa.kv.KvStateMachine;
 import io.balsa.monitoring.Metric;
-import io.balsa.network.FreePorts;
 import io.balsa.node.Member;
 import io.balsa.node.NodeConfig;
 import io.balsa.node.RaftNode;

@@ -1,6 +1,6 @@
 package io.balsa.bench.peers.system;
 
-import io.balsa.network.FreePorts;
+import io.balsa.client.FreePorts;
 import java.net.DatagramSocket;
 import java.net.SocketException;
 import java.nio.file.Path;

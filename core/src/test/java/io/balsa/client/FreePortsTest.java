@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.balsa.network;
+package io.balsa.client;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package io.balsa.kv.store;
+package io.balsa.kv.history;
 
 /**
  * How much history a store keeps. If any limit is exceeded, the store discards its oldest changes. It always discards whole pages of 16 to
