@@ -13,9 +13,9 @@ import io.balsa.statemachine.Timers;
  *   2       65 s              4.7 h      and so on, up to level 7
  * </pre>
  *
- * <p>A timer is in the lowest level that covers its expiry. As its time comes closer, it moves to lower levels: it cascades. A level also
- * has space for the timers in the next bucket of the level above. So that bucket can cascade in small steps before it is due, and the
- * thread never pauses for long.
+ * <p>A timer is in the lowest level that covers its expiry. As its expiry comes closer, the timer moves to lower levels. This is called
+ * cascading. A level also has space for the timers in the next bucket of the level above. So that bucket can cascade in small steps before
+ * it is due, and the thread never pauses for long.
  *
  * <p>Threading: one owner.
  */
@@ -24,14 +24,14 @@ final class TimerQueue {
     private static final int LEVEL_BITS = 8;
     private static final int LEVELS = Long.SIZE / LEVEL_BITS;
     private static final int BUCKETS_PER_LEVEL = 2 << LEVEL_BITS;
-    /** Number of ids that the index prefetches together. */
+    /** Number of timer ids whose slots in {@code index} are prefetched into the CPU cache together. */
     private static final int BATCH = 64;
 
     private final TimerBuckets buckets = new TimerBuckets(LEVELS * BUCKETS_PER_LEVEL);
     private final TimerIndex index = new TimerIndex(buckets);
     /**
-     * Timers that are in their buckets, but not in the index yet. If one of these timers was rescheduled, it also still occupies its old
-     * place.
+     * Ids of the timers that were added to a bucket, but not yet to {@code index}. A rescheduled timer also stays in its old bucket until
+     * {@code index} is updated.
      */
     private final long[] newIds = new long[BATCH];
 
@@ -57,9 +57,9 @@ final class TimerQueue {
     }
 
     /**
-     * Returns a lower bound for the time at which the next timer expires, or {@link Timers#NOT_SCHEDULED} if there is
-     * no timer. The result is exactly the earliest expiry, unless a timer was moved or removed. After
-     * {@link #tryExpire} has returned false, the result is later than the time that was passed to that call.
+     * Returns a lower bound for the earliest expiry, or {@link Timers#NOT_SCHEDULED} if there is no timer. The result is exactly the
+     * earliest expiry, unless a timer was moved or removed. After {@link #tryExpire} has returned false, the result is later than the time
+     * that was passed to that call.
      */
     long nextExpiry() {
         return nextExpiry;
@@ -134,8 +134,8 @@ final class TimerQueue {
     }
 
     /**
-     * Replaces all timers. Some of the new timers may be due already. One log entry can make several timers expire, and a snapshot can be
-     * taken between two of them.
+     * Replaces all timers. Some of the new timers may be due already, because a snapshot can be taken between two timers that expire at the
+     * same log entry.
      *
      * @param timers as {@link #toArray} returns them
      */
@@ -243,7 +243,7 @@ final class TimerQueue {
         return bucketAt(level, tick(level, expiry));
     }
 
-    /** Returns the time divided by the time span that one bucket of the level covers. */
+    /** Converts a time to ticks of a level. One tick is the time span of one bucket in that level. */
     private static long tick(final int level, final long time) {
         return time >> (level * LEVEL_BITS);
     }

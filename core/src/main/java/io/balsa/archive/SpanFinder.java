@@ -108,7 +108,7 @@ final class SpanFinder implements EntryConsumer {
         return spans;
     }
 
-    /** Ends the current span. Each snapshot in the gap after this span forms a span of its own. */
+    /** Ends the current span. Each remaining snapshot before {@code nextBaseIndex} becomes a separate span without entries. */
     private void endRun(final long nextBaseIndex) {
         if (!bases.isEmpty() && lastIndex > 0) {
             bases.replaceAll(this::withClock);
@@ -131,8 +131,8 @@ final class SpanFinder implements EntryConsumer {
     }
 
     /**
-     * Corrects the time of a base, which may be too late: the node may have copied the snapshot to the archive long after taking it. If the
-     * base is before the first entry that sets the clock, the state of the base already existed at the time in that entry.
+     * Corrects the time of a base that comes before the span's first TIME entry: the base cannot be newer than that entry. The recorded
+     * time may be too late, because the node may have copied the snapshot to the archive long after taking it.
      */
     private Base withClock(final Base base) {
         return base.index() < firstClockIndex

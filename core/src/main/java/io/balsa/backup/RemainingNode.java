@@ -20,7 +20,7 @@ import java.util.function.LongConsumer;
 
 /**
  * The usable content of a node's data directory: its snapshots, and the log entries after them up to the first damaged entry.
- * {@link OfflineBackup} joins the best parts of all nodes.
+ * {@link OfflineBackup} combines the snapshots and entries of several nodes.
  *
  * <p>Nodes are sorted by Raft's election rule: the higher term of the last entry wins, then the higher index. So if a majority of the
  * members has survived, the first node in this order has all acknowledged entries. If that node is a witness, it has only the indexes and
@@ -33,7 +33,7 @@ import java.util.function.LongConsumer;
  * @param firstIndex index of the first entry in the log; if there are no usable entries, the index that the next entry would have
  * @param lastIndex index of the last entry that snapshots and log contain, 0 if there is none
  * @param lastTerm term of that entry
- * @param highestIndex highest index that this node or another member has had, as far as the directory shows
+ * @param highestIndex highest log index that the directory shows for this node or for another member
  * @param isWitness whether the node is a witness. Its snapshots and entries contain no data; they only show which entries the other nodes lack
  */
 public record RemainingNode(

@@ -30,7 +30,7 @@ final class EventRequests {
     private final RequestEncoder encoder = new RequestEncoder();
     private final ReplyDecoder reply = new ReplyDecoder();
 
-    /** Identifies the current session by its value of {@link CommandRequests#sessionCount}, not by its id. */
+    /** Last seen value of {@link CommandRequests#sessionCount}. If the count changes, the client has a new session. */
     private long session = NO_SESSION;
     /** Number of the last event that was passed to the handler or reported to it as missed. */
     private long lastNumber;
@@ -48,7 +48,7 @@ final class EventRequests {
         this.commands = commands;
     }
 
-    /** Called when a leader was found. A request that was sent on an earlier connection gets no answer. */
+    /** Called when a leader was found. The client must ask for events again, because a request on an earlier connection gets no answer. */
     void onLeaderFound() {
         isAsked = false;
     }

@@ -16,8 +16,8 @@ public final class FrameChecksum {
     private static final ByteBuffer NONE = ByteBuffer.allocateDirect(0);
 
     /**
-     * Length of the pieces for bytes that are not in the processor's cache. Checking such bytes in pieces is faster. For longer ranges, the
-     * JDK reads from three positions at once, which are 640 or 2,048 bytes apart. The processor's prefetching then works poorly.
+     * Maximum number of bytes per CRC32C call, for data that is not in the processor's cache. Longer calls are slower for such data. The
+     * JDK then reads from three positions at once (640 or 2,048 bytes apart), and the processor's prefetching works poorly.
      */
     private static final int COLD_PIECE_LENGTH = 1536;
 
@@ -27,7 +27,7 @@ public final class FrameChecksum {
     private ByteBuffer view = NONE;
     private long sourceAddress;
 
-    /** Creates a calculator for bytes that were written or read recently. */
+    /** Creates a calculator for bytes that are probably in the processor's cache, because they were used recently. */
     public FrameChecksum() {
         this(Integer.MAX_VALUE);
     }

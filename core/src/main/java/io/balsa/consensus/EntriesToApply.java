@@ -4,8 +4,8 @@ package io.balsa.consensus;
  * Passes committed entries to the state machine, in order and each one once.
  *
  * <p>A follower passes only entries that are durable on its own disk. A leader may pass up to {@link RaftConfig#maxApplyAheadEntries}
- * entries before they are durable, but never a membership change. A power failure could otherwise undo the change on this node. The node
- * would then ask the old members for votes, and those members may no longer exist.
+ * entries before they are durable, but never a membership change. If the change were applied before it is durable, a power failure could
+ * undo it on this node. The node would then ask the old members for votes, and those members may no longer exist.
  *
  * <p>No entries are passed before the current term is durable. After a crash, the node would otherwise have some of these entries but an
  * older term. It could then accept a leader of that older term, whose log has other entries at the same indexes.

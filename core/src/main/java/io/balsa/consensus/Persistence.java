@@ -1,12 +1,12 @@
 package io.balsa.consensus;
 
 /**
- * Tracks which data of this node is durable. A single sequence of numbers covers all writes of hard state and log.
+ * Tracks which data of this node is durable. Writes of the hard state and of the log get sequence numbers from one counter.
  *
  * <p>After a sync, the caller reports a sequence number, not a log index. A log write uses one number per entry. A <em>run</em> is a series
- * of log writes in which numbers and indexes increase together. Within a run, the durable index can be computed from the reported number,
- * even if a sync covers several writes. A write of the hard state uses one number and starts a new run. Truncating the log also starts a
- * new run:
+ * of log writes in which the sequence number and the log index have a constant difference. Within a run, the durable index can be computed
+ * from the reported number, even if a sync covers several writes. A write of the hard state uses one number and starts a new run.
+ * Truncating the log also starts a new run:
  *
  * <pre>
  *   sequence   1    2    3    4    5    6    7
@@ -15,16 +15,16 @@ package io.balsa.consensus;
  *                   valid only up to index 2
  * </pre>
  *
- * <p>When the log is truncated, the last valid index of earlier runs decreases. The reason is that removed entries are replaced by other
- * entries with the same indexes. A late report about the removed entries must not make the new entries count as durable. Otherwise, a
- * follower could acknowledge an entry that is lost in a crash, and a leader could count that entry for a commit.
+ * <p>A truncation cuts off all earlier runs at the last remaining entry, because new entries will reuse the indexes of the removed entries.
+ * A late report about the removed entries must not make the new entries count as durable. Otherwise, a follower could acknowledge an entry
+ * that is lost in a crash, and a leader could count that entry for a commit.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class Persistence {
     /**
-     * Maximum number of runs. At this limit, the newest run is combined with the next one. The entries of the earlier run are then reported
-     * as durable later than necessary, but never too early.
+     * Maximum number of runs. At this limit, a new run replaces the most recent run. The entries of the replaced run are then reported as
+     * durable later than necessary, but never too early.
      */
     private static final int MAX_RUNS = 64;
 
@@ -69,8 +69,8 @@ final class Persistence {
     }
 
     /**
-     * Handles a durable snapshot up to {@code index} that has replaced the whole log. Earlier writes do not make entries after
-     * {@code index} durable.
+     * Handles a durable snapshot up to {@code index} that has replaced the whole log. Later reports about writes to the old log no longer
+     * advance the durable index.
      */
     void onLogReplaced(final long index) {
         requestedIndex = index;
@@ -78,7 +78,9 @@ final class Persistence {
         endRuns(0);
     }
 
-    /** Handles a durable snapshot that also contains the entries up to {@code index}. */
+    /**
+     * Handles a durable snapshot that matches the log. The entries up to {@code index} now count as durable, even if the log is not synced.
+     */
     void onSnapshotDurable(final long index) {
         if (requestedIndex < index) {
             requestedIndex = index;
@@ -142,7 +144,7 @@ final class Persistence {
     private void beginRun(final long firstSequence, final long firstIndex) {
         runEnded = false;
         if (runCount == MAX_RUNS) {
-            runCount--; // combine the newest run with the new one, see MAX_RUNS
+            runCount--; // the new run replaces the most recent run, see MAX_RUNS
         } else if (runCount == firstSequences.length) {
             firstSequences = doubled(firstSequences);
             indexOffsets = doubled(indexOffsets);

@@ -7,8 +7,8 @@
  * must happen.
  *
  * <p>Each drain computes the output from the current state. So several changes result in one output, and there is no queue that could
- * overflow. If a message reports a state, the message is sent only after that state is durable. The node syncs its vote before it sends the
- * vote, and syncs entries before it acknowledges them.
+ * overflow. A message that reports the node's state is sent only after that state is durable. For example, the node syncs its vote before
+ * it sends the vote, and syncs entries before it acknowledges them.
  *
  * <p>A program that uses this package must provide a log, a way to send messages, and a timer. {@code io.balsa.example.EmbeddedCore} in the
  * tests builds a whole cluster in two hundred lines. Each turn of its loop passes the inputs, and writes the entries that
@@ -25,8 +25,8 @@
  * <p>A membership takes effect when its entry is applied, as in etcd. A majority of the old voters must keep running until a majority of
  * the new voters knows that this entry is committed. Otherwise the new voters would wait for the votes of the old ones forever.
  *
- * <p>The old voters are no longer needed after the leader has applied another membership entry, even one that changes nothing. The reason
- * is that a node with both entries in its log knows that the first one is committed.
+ * <p>The old voters are no longer needed after the leader has applied another membership entry, even one that changes nothing. A node with
+ * both entries in its log knows that the first is committed, because a leader accepts only one change at a time.
  *
  * <p>In comments, "paper" means Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (extended version).
  * "Dissertation" means Ongaro, Consensus: Bridging Theory and Practice.

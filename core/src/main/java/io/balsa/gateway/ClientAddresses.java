@@ -14,7 +14,7 @@ import java.util.function.IntPredicate;
  * <p>Threading: the gateway's thread changes them, and any thread reads them.
  */
 final class ClientAddresses {
-    /** The list of the members and the address of the leader must together fit into one text field. */
+    /** Maximum length of the member list. The list shares one text field of a message with the leader's address. */
     private static final int MAX_LIST_BYTES = ClientFrame.MAX_TEXT_LENGTH * 3 / 4;
 
     private final int nodeId;

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>The node accepted a command and then lost its leadership, and perhaps the log entry. Later it became leader again.
  * </ul>
  *
- * <p>After a gap, the node accepts a command only if the client knows the result of every command in the gap. The
- * acknowledged sequence in the command shows this. The node rejects all other commands, and the client sends them again
- * on a new connection. The node does not close the old connection, so the client gets an answer to each command that it
- * has already sent. Without these answers, the client would not know whether the commands were appended. It would send
- * them again, and if the node had no room for them, their result would stay unknown.
+ * <p>After a gap, the node accepts a command only if the client knows the result of every command in the gap. Each command says up to which
+ * sequence number the client knows the results. If the client does not know these results, the node rejects the command. The client sends
+ * it again on a new connection. The node does not close the old connection, so the client gets an answer to each command that it has
+ * already sent. Without these answers, the client would not know whether the commands were appended. It would resend them, and a rejection
+ * for lack of room would then leave their result unknown.
  *
  * <p>Threading: one owner. Allocates memory when a connection slot is used for the first time.
  */

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Leases are paused while the cluster has no leader, because no client can renew them then. While there are leases, a timer (the
  * <em>pulse</em>) expires each second to detect these periods. If the pulse is late, or if the leader has changed, all leases are extended
- * by the time since the previous pulse. This extension is called <em>lost time</em>. It also prevents leases from ending early if a new
- * leader's clock is ahead of the old leader's clock.
+ * by the time since the previous pulse. This extension is called <em>lost time</em>. The extension also prevents leases from ending early
+ * if a new leader's clock is ahead of the old leader's clock.
  *
  * <p>There may be very many leases, so the pulse only updates the total lost time. When the timer of a lease expires, the lease is extended
  * by the time that was lost since its last renewal.
@@ -42,13 +42,13 @@ final class KvLeases {
      */
     private static final int KEYS_AT_ONCE = 10_000;
     /**
-     * Key in the store's system map. The version field of its entry contains the total time for which leases were paused (the lost time),
-     * in milliseconds.
+     * Key in the store's system map. The entry holds the total time for which leases were paused (the lost time), in milliseconds. This
+     * number is stored in the version field.
      */
     private static final UnsafeBuffer LOST = new UnsafeBuffer("lost".getBytes(US_ASCII));
     /**
-     * Key in the store's system map. The version field of its entry contains the Raft term of the last pulse. The entry is written only if
-     * the command version is at least {@link KvRequestLayout#LEASE_TERMS_SINCE}.
+     * Key in the store's system map. The entry holds the Raft term of the last pulse in its version field. The entry is written only if the
+     * command version is at least {@link KvRequestLayout#LEASE_TERMS_SINCE}.
      */
     private static final UnsafeBuffer TERM = new UnsafeBuffer("leader".getBytes(US_ASCII));
 
@@ -125,8 +125,8 @@ final class KvLeases {
     }
 
     /**
-     * Starts the pulse (the timer that expires each second) if it has stopped. Also stores the current term, if the pulse had stopped or no
-     * term is stored yet.
+     * Starts the pulse (the timer that expires each second) if it has stopped. If the pulse had stopped or no term is stored yet, stores
+     * the current term, so that {@code expire} can detect a change of leader.
      */
     private void keepPulse(final CommittedCommand command) {
         final boolean hasStopped = timers().expiryMs(PULSE) == Timers.NOT_SCHEDULED;

@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 /**
  * The keys of a lock or an election. Each client has one key, and the client with the oldest key holds the lock. The client libraries of
- * etcd use the same keys, so clients of both kinds can wait for one lock.
+ * etcd use the same keys, so clients of Balsa and clients of etcd can wait for the same lock.
  *
  * <p>Threading: immutable.
  */
@@ -55,8 +55,8 @@ public final class KvLockKeys {
     }
 
     /**
-     * Returns a read of a client's own key. The read finds no record if the key was deleted, for example because its lease has ended. A
-     * client must do this read after it has waited for the lock.
+     * Returns a read of a client's own key. The read finds no record if the key was deleted, for example because its lease has ended. After
+     * waiting for the lock, a client must use this read to check that its key still exists.
      *
      * @param token create revision of the key
      */

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One key, or all keys from one key up to but excluding another. Keys are in the order of their unsigned bytes.
+ * A single key, or all keys from {@code from} (inclusive) to {@code to} (exclusive). Keys are compared as unsigned bytes.
  *
  * <p>Ownership: the arrays are not copied and must not change.
  *

@@ -44,7 +44,8 @@ public final class KvWatchHub implements AutoCloseable {
     private volatile long nextRevision;
 
     /**
-     * Whether there are watches. The field is set before the hub reads changes, so each later call of {@code wake} wakes the hub's thread.
+     * Whether there are watches. If false, {@code wake} does nothing. The hub sets this field before it reads changes, so it cannot miss
+     * the wake-up for a change that comes after the read.
      */
     private volatile boolean hasWatches;
 
@@ -151,8 +152,8 @@ public final class KvWatchHub implements AutoCloseable {
                     LockSupport.parkNanos(pauseNs);
                 }
             } catch (final RuntimeException | OutOfMemoryError e) {
-                // The changes of a large revision may need more heap than is free now. The thread must not end, because
-                // all watches would then stop silently.
+                // A revision with many changes may not fit into the free heap now. The thread must not end, because all
+                // watches would then stop silently.
                 LOG.log(System.Logger.Level.DEBUG, "changes cannot be read now; trying again", e);
                 LockSupport.parkNanos(RETRY_NS);
             }
@@ -174,7 +175,7 @@ public final class KvWatchHub implements AutoCloseable {
             if (isShared && e.status() != KvStatus.COMPACTED) {
                 throw e;
             }
-            // Each watcher now gets its own query, which shows whether that watcher has missed a change.
+            // Query each watched range separately, to find out which watchers the error affects.
             new ArrayList<>(current.groups())
                     .forEach(group -> List.copyOf(group.watches).forEach(this::fallBehind));
             return true;
@@ -219,7 +220,7 @@ public final class KvWatchHub implements AutoCloseable {
                 hasWorked |= !watches.isEmpty() && catchUp(watches);
             } catch (final KvException e) {
                 // The store has rejected the query for these watchers. Continue with the other watchers, and repeat
-                // this query later: its user may get the missing rights.
+                // this query later, because the user may have the required rights by then.
                 LOG.log(System.Logger.Level.DEBUG, "the store rejects a watch; trying again", e);
             }
         }

@@ -7,10 +7,10 @@ import org.agrona.DirectBuffer;
 /**
  * Stores the replicated log: appends at the end, reads anywhere, removes entries at either end.
  *
- * <p>Threading: one thread (the consensus duty cycle) appends, truncates and maps ranges. Two other threads may call {@link #force} and
- * {@link #flush} at the same time, and a fourth thread may call {@link #prepare}. Each {@link LogCursor} belongs to one thread and reads
- * only committed entries, which are never truncated. Ownership: source buffers are borrowed for the call. Mapped ranges are borrowed until
- * the next call that appends, maps, truncates, compacts, resets or closes.
+ * <p>Threading: one thread, the appender (the consensus duty cycle), appends, truncates and maps ranges. Two other threads may call
+ * {@link #force} and {@link #flush} at the same time, and a fourth thread may call {@link #prepare}. Each {@link LogCursor} belongs to one
+ * thread and reads only committed entries, which are never truncated. Ownership: source buffers are borrowed for the call. Mapped ranges
+ * are borrowed until the next call that appends, maps, truncates, compacts, resets or closes.
  *
  * <p>Errors: if a write, sync or check fails, the store throws a {@link StorageException} with file, offset, expected and found value.
  * After a failed write or sync, it rejects all further work, because a later success would not prove what is on disk.
@@ -114,13 +114,13 @@ public interface LogStore extends AutoCloseable {
         force();
     }
 
-    /** Returns whether {@link #flush} would only write a few entries, and wait for no sync. Appender only. */
+    /** Returns whether {@link #flush} would be fast: it has few entries to write, and need not wait for a sync. Appender only. */
     default boolean isFlushShort() {
         return false;
     }
 
     /**
-     * Does a small step of the work that prepares room for the log, if necessary.
+     * Does one small step of background work, if any is due: prepares the next log file, or cleans up after a compaction.
      *
      * @return whether a step was done
      */
@@ -129,8 +129,8 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Syncs the manifest, which records the last durable entry. After a power cut, recovery then knows that the entries up to that one
-     * were written completely. The thread that calls {@link #prepare} calls this periodically.
+     * Syncs the manifest, which records the last durable entry. After a power cut, recovery then knows that all entries up to the recorded
+     * entry were written completely. The thread that calls {@link #prepare} calls this periodically.
      */
     default void checkpoint() {}
 
@@ -155,13 +155,13 @@ public interface LogStore extends AutoCloseable {
 
     /**
      * Limits the length of each new log file, so that other files still fit on the disk. {@code mostBytes} returns the limit in bytes.
-     * There is no limit while the log has only one file, because a log with one file could never be compacted. {@code mostBytes} must be
+     * The limit does not apply while the log has only one file, because compaction needs a second file. {@code mostBytes} must be
      * thread-safe.
      */
     default void limitNewFiles(final LongSupplier mostBytes) {}
 
     /**
-     * Sets whether the log reuses the files of deleted entries, which is the default. If reuse is off, the log soon deletes these files.
+     * Sets whether the log reuses the files of deleted entries. Reuse is on by default. If reuse is off, the log soon deletes these files.
      * Any thread.
      */
     default void reuseFiles(final boolean reuse) {}

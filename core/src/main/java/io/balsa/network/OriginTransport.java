@@ -8,9 +8,9 @@ import java.util.Collection;
 import org.agrona.DirectBuffer;
 
 /**
- * Sends the origin (the random id) of this node's log to each peer, before any message that depends on the origin. If a peer's log comes
- * from a separate start of the cluster with empty directories, that peer gets only the origin and no other message. To the core, that peer
- * seems to be disconnected.
+ * Sends the origin (the random id) of this node's log to each peer, before any message that depends on the origin. A peer's log has a
+ * different origin if the cluster was started twice with empty directories. Such a peer gets only the origin and no other message. To the
+ * consensus core, that peer seems to be disconnected.
  *
  * <p>Threading: like the {@link Transport} that it wraps.
  */

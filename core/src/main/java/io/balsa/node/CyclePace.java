@@ -9,8 +9,8 @@ import org.agrona.concurrent.NanoClock;
  * Decides when the next duty cycle begins, and whether a tick is due in it.
  *
  * <p>After a cycle without work, the thread waits in the selector. It wakes up for an input, for work from another thread, or for the next
- * tick. So an idle node does not use a core, and messages do not wait. If there are free cores, {@link NodeSetting#IDLE_SPIN_US} lets the
- * thread check for work for some time before it waits.
+ * tick. So an idle node uses no CPU core, but still handles each message at once. If there are free cores, {@link NodeSetting#IDLE_SPIN_US}
+ * lets the thread spin for some time before it waits in the selector.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -89,9 +89,7 @@ final class CyclePace {
         return ticks.untilNextNs(clock.nanoTime());
     }
 
-    /**
-     * Returns whether the thread spins instead of waiting. If the last wait ended without work, the thread waits again and does not spin.
-     */
+    /** Returns whether the thread spins instead of blocking. The thread spins only for {@code spinNs} after its last work. */
     private boolean spins() {
         return spinNs > 0 && clock.nanoTime() - idleSinceNs < spinNs;
     }

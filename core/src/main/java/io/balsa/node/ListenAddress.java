@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the address on which a node listens. This is the setting {@code bind}. Without that setting, it is the address at which others
- * reach the node.
+ * Computes the address on which a node listens. If {@code bind} is set, the node uses that address. Otherwise it uses the address at which
+ * others reach it.
  *
  * <p>On many systems, the machine's own name resolves to a loopback address, for example 127.0.1.1 on Debian. A node that listened there
  * could connect to others, but the others could not connect to it. So in this case, the node listens on all addresses, unless all members

@@ -74,8 +74,8 @@ final class NodePages {
     }
 
     /**
-     * Returns the longest election timeout. A node reports "ready" only if its state is no older than this timeout. If a commit has to wait
-     * for such a node, it normally waits no longer than for an election (dissertation, 4.2.1).
+     * Returns the longest election timeout. A node reports "ready" only if its state is no older than this timeout. So a ready node
+     * normally delays a commit no longer than an election would (dissertation, 4.2.1).
      */
     private long longestElectionNs() {
         return 2 * PartSettings.electionTimeoutNs(config);

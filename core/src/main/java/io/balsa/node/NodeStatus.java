@@ -34,7 +34,7 @@ public final class NodeStatus {
     private static final OperatingSystemMXBean PROCESS =
             (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    // This is an array, because an array needs no iterator. So frequent reads allocate no memory.
+    // An array instead of a list, so that a loop over it allocates no iterator.
     private static final GarbageCollectorMXBean[] COLLECTORS =
             ManagementFactory.getGarbageCollectorMXBeans().toArray(new GarbageCollectorMXBean[0]);
     private static final Role[] ROLES = Role.values();

@@ -44,12 +44,12 @@ final class RaftStorage {
     }
 
     /**
-     * Appends the first entry of a term. In a new log, this entry contains the log's origin (its random id). An entry without the origin
-     * contains the random stamps with which {@code TermStamps} detects a term with two leaders.
+     * Appends the first entry of a term. In a new log, this entry contains the log's origin (its random id). Otherwise the entry contains
+     * random numbers, which {@code TermStamps} uses to detect two leaders in one term.
      */
     void appendTermStart(final long index, final long term) {
-        // If this log has no room, leave out the origin: the disks of the other nodes may be full too, and would then
-        // reject an entry with an origin. OriginSearch writes the origin later.
+        // If this log has no room, leave out the origin. The other nodes may have full disks too, and would then reject
+        // an entry with an origin. OriginSearch writes the origin later.
         final boolean hasRoom = origin.get().isKnown() || log.canTake(EntryFrame.alignedLength(TermStart.LENGTH));
         final int originLength = hasRoom ? origin.onTermStart(index, term, termStart) : 0;
         final int length = originLength > 0 ? originLength : stamps.write(index, termStart);
@@ -67,8 +67,8 @@ final class RaftStorage {
     }
 
     /**
-     * Makes the log's origin (its random id) final when the entry that contains it is committed. This must happen before later entries are
-     * applied and answered.
+     * Makes the log's origin (its random id) final when the entry that contains it is committed. This must happen before the node applies
+     * later entries and answers their clients.
      */
     void noteCommit(final long commitIndex) {
         origin.onCommit(commitIndex);

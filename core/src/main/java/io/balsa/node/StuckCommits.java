@@ -7,12 +7,12 @@ import io.balsa.consensus.quorum.JointQuorum;
 import io.balsa.consensus.quorum.VoteResult;
 
 /**
- * Detects a leader that cannot commit although a majority answers it. This happens if the other nodes store none of its entries, for
+ * Detects a leader that cannot commit although a majority answers it. This happens if the other nodes cannot store its new entries, for
  * example because their disks are full.
  *
- * <p>One of these nodes should then be leader: it would reject writes because of its full disk, but still answer queries. It does not help
- * if the current leader just steps down: if it is elected again in a later term, it cannot answer queries. A leader answers queries only
- * after it has committed an entry of its own term. That is impossible while the others have no space for the leader's earlier entries.
+ * <p>One of these nodes should then be leader: it would reject writes because of its full disk, but still answer queries. The current
+ * leader must not simply step down, because it may be elected again and would then be unable to answer queries. A leader answers queries
+ * only after it has committed an entry of its own term. That is impossible while the others have no space for the leader's earlier entries.
  *
  * <p>So the next leader must have exactly the entries that a majority stores. A node with fewer entries gets too few votes. A node with
  * more entries cannot commit the additional ones. A normal election would often choose an unsuitable node. So this leader asks a suitable
@@ -53,7 +53,7 @@ final class StuckCommits {
         hearingTicks = electionTicks;
     }
 
-    /** Returns whether this node is leader and the others have stored none of its entries within the time limit. */
+    /** Returns whether this node is leader and the other voters have stored no further entry within the time limit. */
     boolean isStuck() {
         return patienceTicks > 0 && ticks > patienceTicks + hearingTicks;
     }
@@ -65,7 +65,7 @@ final class StuckCommits {
             commitIndex = NONE;
             return;
         }
-        // The wait starts again after a commit, and when the two-zone rule is turned on or off.
+        // Restart the time limit after a commit, and when the rule that commits need two zones is turned on or off.
         if (raft.commitIndex() != commitIndex || raft.status().groupCommit() != neededZones) {
             neededZones = raft.status().groupCommit();
             commitIndex = raft.commitIndex();
@@ -104,7 +104,7 @@ final class StuckCommits {
         return membership.needsTwoZones() && isQuorum(membership, holdingMask);
     }
 
-    /** Returns the next voter that can be elected and can commit its log, 0 for none. */
+    /** Returns a voter that could win an election and then commit all of its own entries; 0 for none. Suitable voters take turns. */
     private int successor(final Raft raft) {
         final Membership membership = raft.membership();
         final int count = membership.memberCount();

@@ -1,6 +1,6 @@
 package io.balsa.node;
 
-/** Defines which threads run the agents of a node. The agents are the same in all modes. */
+/** Defines which threads run a node's agents (its duty cycles). The agents are the same in all modes. */
 public enum ThreadingMode {
     /** No threads: the caller runs {@link RaftNode#doWork}. For simulators and tests. */
     INVOKER,

@@ -28,7 +28,7 @@ final class UnappliedBytes {
     /** Returns the estimated total length of the commands after {@code appliedIndex}, in bytes. */
     long sum(final long appliedIndex, final long lastLogIndex) {
         if (lastLogIndex < lastIndex) {
-            // Another leader has truncated the log.
+            // Another leader has truncated the log, so the sums are no longer valid.
             older = 0;
             newer = 0;
             middleIndex = 0;

@@ -48,8 +48,8 @@ public record SnapshotHead(
     static final int SEALED_LENGTH = LENGTH - StoredRecord.MESSAGE_OFFSET - MessageHeaderEncoder.ENCODED_LENGTH;
 
     /**
-     * Bit in the format version for {@link Membership#needsTwoZones}. A version bit is used because older releases then reject the file.
-     * They would ignore a new field.
+     * Bit in the format version for {@link Membership#needsTwoZones}. Older releases reject a file with this bit, which is intended. They
+     * would silently ignore a new field.
      */
     private static final int TWO_ZONES = 1 << 15;
 

@@ -3,7 +3,8 @@ package io.balsa.tls;
 import java.nio.channels.SelectableChannel;
 
 /**
- * A channel that wraps a channel of another {@code SelectorProvider}, the inner channel. The owner is the code that uses the outer channel.
+ * A channel that wraps a channel of another {@code SelectorProvider}, the inner channel. In these comments, "owner" means the code that
+ * uses the wrapping channel.
  */
 interface TlsChannel {
     /** Returns the wrapped channel. */

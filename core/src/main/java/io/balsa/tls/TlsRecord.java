@@ -12,7 +12,7 @@ import java.nio.channels.Channel;
  * </pre>
  */
 public final class TlsRecord {
-    /** Number of bytes that show whether a connection uses TLS. */
+    /** Number of bytes at the start of a connection that are needed to detect TLS. */
     static final int MARK_LENGTH = 2;
 
     private static final int HEADER_LENGTH = 5;
@@ -45,8 +45,8 @@ public final class TlsRecord {
 
     /**
      * Returns whether the first two bytes of a connection begin a TLS handshake. In a plain connection, these bytes are the length of the
-     * first message. As a length, the first two bytes of a handshake would mean 790 bytes. The first plain message is always shorter, so
-     * the two cannot be confused.
+     * first message. Read as a length, the start of a handshake would be 790. The first plain message is always shorter, so the two cannot
+     * be confused.
      *
      * @param first the two bytes as a big-endian number
      */
@@ -55,8 +55,8 @@ public final class TlsRecord {
     }
 
     /**
-     * Returns whether an accepted connection has sent the first message of a TLS handshake. The caller cannot see this by reading, because a
-     * read returns no bytes until the handshake ends.
+     * Returns whether an accepted connection has sent the first message of a TLS handshake. The caller needs this method because
+     * {@code read} returns no bytes until the handshake ends.
      */
     public static boolean hasBegunHandshake(final Channel accepted) {
         return accepted instanceof TlsSocket socket && socket.hasBegunHandshake();

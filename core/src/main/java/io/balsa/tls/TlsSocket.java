@@ -182,7 +182,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
         isBusy = true;
         HandshakeThread.run(() -> {
             try {
-                // Skip the step if the owner has closed the socket, so that other clients do not wait for this step.
+                // If the socket is closed, skip the step: other connections are waiting for this thread.
                 if (isOpen()) {
                     step.run();
                 }
@@ -283,8 +283,8 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
     }
 
     /**
-     * Returns why the other side has closed the connection. A server checks a client's certificate after the client has completed its
-     * handshake. So the server's alert may have arrived while the client was already writing.
+     * Returns the error from an unread TLS alert if there is one, otherwise {@code failure}. A server checks the certificate only after the
+     * client has completed its handshake. So a rejected client may see a write error before it reads the server's alert.
      */
     private static IOException reasonOf(final IOException failure, final TlsStream current) {
         try {
@@ -356,7 +356,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
             return pending;
         }
         if ((interest & SelectionKey.OP_CONNECT) != 0 && stream == null) {
-            // The inner socket is connected. Wait until it is writable, so that the owner starts the handshake.
+            // The inner socket is connected. Select OP_WRITE, which wakes the owner so that it starts the handshake.
             return SelectionKey.OP_WRITE;
         }
         if (!isConnected()) {
@@ -377,7 +377,7 @@ final class TlsSocket extends SocketChannel implements TlsChannel {
                     return innerReady & interest & SelectionKey.OP_READ;
                 }
             } catch (final IOException e) {
-                // The owner gets the exception when it reads or writes.
+                // Save the exception. The next read or write throws it.
                 failure = e;
                 return interest;
             } finally {

@@ -38,7 +38,7 @@ final class DatabaseExport {
 
     private final StoreAccess access;
     private final List<Place> places = new ArrayList<>();
-    /** The time to live of each lease in seconds, in the order of etcd's keys. */
+    /** The time to live in seconds, by lease id. The ids are sorted as unsigned numbers, as in etcd's database. */
     private final Map<Long, Long> leases = new TreeMap<>(Long::compareUnsigned);
 
     /** Where a record is in the temporary file. */

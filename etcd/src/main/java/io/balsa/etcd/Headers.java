@@ -4,7 +4,7 @@ import io.balsa.etcd.KvMessages.ResponseHeader;
 import io.balsa.node.RaftNode;
 import java.util.function.LongSupplier;
 
-/** Creates the headers of answers, which name the node that answers. */
+/** Creates the headers of responses. A header identifies the responding node. */
 final class Headers {
     private final RaftNode node;
     private final ToldRevision told;
@@ -30,7 +30,7 @@ final class Headers {
                 node.status().term());
     }
 
-    /** Returns the header of an operation within a transaction, which has only the revision. */
+    /** Returns the header for an operation within a transaction. This header contains only the revision. */
     static ResponseHeader nested(final long revision) {
         return new ResponseHeader(0, 0, revision, 0);
     }

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs two state machines on one node: that of a service, and that of the simulator. The simulator's state machine stores registers, which its
- * clients read and write. For each command to the registers, the service gets one generated command. Within a run, the generated command
- * depends only on the log index.
+ * clients read and write. For each command to the registers, the service gets one generated command. Within one simulation, the generated
+ * command depends only on the log index.
  */
 class ServiceMachine implements SessionStateMachine {
     /**
      * Length of the head of a snapshot, which has six fields. The first two are the index of the last command and a hash of the state. The
      * next two are the number of timers that expired after that command, and a hash of the events sent after it. The fifth says whether the
-     * node ran the build of the service from before the upgrade. The last is a hash of all starts and stops of timers.
+     * node still ran the old build of the service. The last is a hash of all starts and stops of timers.
      */
     private static final int HEAD_LENGTH = 6 * Long.BYTES;
 
@@ -41,8 +41,8 @@ class ServiceMachine implements SessionStateMachine {
     private static final int BUILD_OFFSET = 4 * Long.BYTES;
     private static final int CHANGED_TIMERS_OFFSET = 5 * Long.BYTES;
     /**
-     * If this many timers expire without a command in between, the clients are assumed to have stopped. The service then gets no more
-     * timers. Otherwise, timers that start other timers would add entries forever, and the logs could not be compared.
+     * If this many timers expire without a command in between, the clients are assumed to have stopped. The service is then no longer
+     * notified of expired timers. Otherwise, timers that start other timers would add entries forever, and the logs could not be compared.
      */
     private static final int MOST_IDLE_TIMERS = 50;
 

@@ -21,8 +21,8 @@ public final class ElectionSweep {
     private static final double PATIENCE_MS = 20_000;
 
     /**
-     * Timeouts without randomness cause very long elections. For such timeouts, the number of trials is divided by this value. The paper
-     * reduced its trials by the same factor.
+     * Timeouts without randomness cause very long elections. For such timeouts, the number of trials is divided by this value. The Raft
+     * paper reduced its trials by the same factor.
      */
     private static final int FEWER = 10;
 

@@ -17,8 +17,9 @@ import java.util.Objects;
 import org.HdrHistogram.Histogram;
 
 /**
- * The figures of a run for the history. Each figure of a load covers the whole measured part of the load. To find the spread of a figure,
- * the figure is also computed for each time interval of the load. The spread is half of the interquartile range of these values.
+ * Extracts figures from a benchmark run, to store them in the history. For a workload, each figure is computed over the whole measured
+ * time. To find its spread, the figure is also computed for each time interval. The spread is half of the interquartile range of these
+ * values.
  */
 public final class RunFigures {
     private static final double NS_PER_MS = 1e6;
@@ -53,7 +54,7 @@ public final class RunFigures {
         return List.copyOf(all.figures);
     }
 
-    /** Adds the limit, which is the time that the hardware alone needs for a durable commit. The other figures can be compared with it. */
+    /** Adds the figure "limit": the time that the hardware alone needs for a durable commit. */
     private void addLimit() {
         figures.add(new Figure(
                 "limit",

@@ -27,7 +27,10 @@ public class ApplyBenchmark {
     private static final int COMMAND_BYTES = 256;
     private static final long INITIAL_REPLY_BYTES = 1 << 20;
 
-    /** Size of a reply in bytes. The reply is copied into the session and to the ring. The command is not copied. */
+    /**
+     * Size of a reply in bytes. The reply is copied into the session and to the egress ring. Commands have no such parameter, because they
+     * are not copied.
+     */
     @Param({"16", "256", "4096", "65536"})
     public int replyBytes;
 

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** Runs a minimal loop and the log in turns, and compares their costs in each pair of turns. Threading: one owner. */
+/**
+ * Compares the cost of the log with that of a minimal loop that does the same basic work. The two run alternately. Threading: one owner.
+ */
 final class Turns {
     /** Length of the warm-up. During the warm-up, the JVM compiles the hot code, as it does soon after a node starts. */
     private static final long WARMUP_NS = 1_000_000_000L;

@@ -44,7 +44,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs loads on one cluster, one after the other, through one client session.
+ * Runs workloads (loads) on one cluster, one after the other, through one client session.
  *
  * <p>The load runs on its own thread, so that queries to the nodes never delay a command. The calling thread asks the nodes for their
  * resource usage at the start and the end of the measured part. Between these times, it asks the nodes for events. A third thread measures
@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class LoadPhases implements AutoCloseable {
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(5);
     private static final double NS_PER_SECOND = 1e9;
-    /** How long to wait until a node has written its stage times. A node writes them ten times per second. */
+    /** How long to wait until a node has written the time that commands spent in each stage. A node writes these times every 100 ms. */
     private static final long STAGES_WRITTEN_NS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
@@ -109,7 +109,7 @@ public final class LoadPhases implements AutoCloseable {
     }
 
     /**
-     * Runs a closed loop whose latencies are discarded.
+     * Warms up the cluster with a fixed number of outstanding commands (a closed loop). The latencies are discarded.
      *
      * @throws InterruptedException if the thread is interrupted
      */
@@ -125,7 +125,7 @@ public final class LoadPhases implements AutoCloseable {
     }
 
     /**
-     * Runs a load.
+     * Runs one workload and measures it.
      *
      * @throws IOException when raw latencies cannot be written
      * @throws InterruptedException if the thread is interrupted
@@ -304,13 +304,13 @@ public final class LoadPhases implements AutoCloseable {
         try {
             events.onLook(System.nanoTime(), watch.ask());
         } catch (final ClusterException e) {
-            // Ignore the failure: a node may be too busy to answer. The next query also finds the events of this
-            // interval.
+            // Ignore the failure: a node may be too busy to answer. The next successful query also reports the events
+            // that were missed here.
             return;
         }
     }
 
-    /** Waits until a given time, or until the load fails. */
+    /** Waits until a given time, or until the task that sends the commands has ended. */
     private void await(final long untilNs, final Future<?> load) throws InterruptedException {
         for (long leftNs = untilNs - System.nanoTime(); leftNs > 0; leftNs = untilNs - System.nanoTime()) {
             if (load.isDone()) {

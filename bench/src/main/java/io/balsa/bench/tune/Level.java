@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A possible value of a factor.
+ * A possible value of a factor, which is a setting that the search varies.
  *
  * @param label display name
  * @param properties node settings that this value changes, by key

@@ -11,7 +11,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the three phases of a search: screen, race and confirmation.
+ * Searches for better settings in three phases. The screening estimates the effect of each change, and the race compares combinations of
+ * changes. The confirmation compares the winner with the original profile.
  *
  * <p>The result depends only on the seed and the trials. Threading: one thread.
  */
@@ -95,8 +96,8 @@ final class Tuner {
             for (final Candidate candidate : ScreenDesign.block(space.factors(), block, random)) {
                 TrialRecord trial = arena.measure(Phase.SCREEN, block + 1, candidate);
                 if (trial.figures() == null) {
-                    // Repeat a failed trial once. The extra time is worthwhile, because a missing trial makes every
-                    // effect of its block less exact.
+                    // Repeat a failed trial once. Without this trial, the estimated effect of every setting in this
+                    // block would be less exact.
                     trial = arena.measure(Phase.SCREEN, block + 1, candidate);
                 }
                 trials.add(new Screening.Trial(block, candidate, trial.figures()));
@@ -105,7 +106,10 @@ final class Tuner {
         return Screening.of(space.factors(), trials, objective);
     }
 
-    /** Runs rounds until the race is decided or no trials are left. Returns the number of trials that were run. */
+    /**
+     * Runs rounds until the race between the candidate settings is decided, or until {@code trials} allows no further round. Returns the
+     * number of trials that were run.
+     */
     private int run(final Race race, final List<Candidate> challengers, final int trials)
             throws IOException, InterruptedException {
         int spent = 0;

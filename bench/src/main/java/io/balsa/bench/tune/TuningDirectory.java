@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The files of one search.
+ * The files of one search for better settings.
  *
  * <pre>
  *   results/tunings/20261125T164500Z-balanced-6e05f6e/

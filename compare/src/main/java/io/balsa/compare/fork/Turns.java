@@ -99,8 +99,8 @@ final class Turns implements AutoCloseable {
             tell(TurnProfiler.GO, fork);
             endUnless(TurnProfiler.DONE, fork, waiting);
         }
-        // Release the forks only after the whole round. Otherwise the work that one fork does between its iterations
-        // would disturb the iteration of another fork.
+        // Let the forks continue only after the whole round. Otherwise the work that one fork does between its
+        // iterations would disturb the iteration of another fork.
         for (final Seat fork : waiting) {
             tell(TurnProfiler.ROUND_OVER, fork);
         }
@@ -115,7 +115,7 @@ final class Turns implements AutoCloseable {
         }
     }
 
-    /** Reads the next message of a fork. If it is not the expected one, the fork has ended and is removed. */
+    /** Reads the next message of a fork. Any message other than {@code expected} means that the fork has ended, so the fork is removed. */
     private static void endUnless(final int expected, final Seat fork, final List<Seat> waiting) throws IOException {
         if (heard(fork) != expected) {
             waiting.remove(fork);

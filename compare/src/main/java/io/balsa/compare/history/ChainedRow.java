@@ -18,13 +18,15 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
  * measurement. So changes in the speed of the machine do not appear in the row.
  *
  * @param points one point per commit, in order
- * @param steps for each commit, the change since an ancestor: the latest ancestor that comparisons link to this commit
+ * @param steps for each commit, the change since the latest ancestor with which it was compared, directly or through other commits
  */
 record ChainedRow(List<Point> points, List<Step> steps) {
     /** Half the width of a 95% interval, in standard errors. */
     private static final double HALF_WIDTH = 1.96;
 
-    /** Minimum half width of a confidence interval. Times can differ by this much merely because code is placed elsewhere in memory. */
+    /**
+     * Minimum half width of a confidence interval: 0.5%. Times can differ by this much merely because code is placed elsewhere in memory.
+     */
     private static final double LEAST_HALF_WIDTH = 0.005;
 
     private static final Comparator<Point> BY_TIME =
@@ -36,7 +38,7 @@ record ChainedRow(List<Point> points, List<Step> steps) {
      * @param from index of the earlier commit's point
      * @param to index of the later commit's point
      * @param p probability that noise alone causes a difference of at least this size
-     * @param matters whether the change is larger than the margin of the figure
+     * @param matters whether the change exceeds the margin, below which changes are ignored
      */
     record Step(int from, int to, double p, boolean matters) {}
 

@@ -6,22 +6,22 @@ import org.apache.commons.statistics.distribution.NormalDistribution;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * The usual difference between measurements of identical code at different times. The forks of a single session do not show this difference,
- * even if there are many forks.
+ * The usual difference between measurements of identical code at different times. A session is one measurement of one commit. Its forks
+ * cannot show this difference, even if there are many forks.
  *
- * <p>This is a random-effects model: the level that a session measures is the true level of the code plus a random deviation. The size of
- * this deviation is estimated from commits that were measured in several sessions. The estimate uses the distance of each session from the
- * mean of its commit. Only a few commits are measured in several sessions. So the estimate also uses the differences between parts of
- * recordings (long runs of identical code). Together, these differences have the same weight as {@value #KNOWN} repeated sessions. If there
- * are too few recordings, a default value is used instead. The result is the moderated variance of Smyth 2004, "Linear models and empirical
- * Bayes methods for assessing differential expression in microarray experiments". The noise within the sessions is not subtracted, so the
+ * <p>This is a random-effects model: a session measures the true value of the code plus a random deviation. The size of this deviation is
+ * estimated from commits that were measured in several sessions. The estimate uses the distance of each session from the mean of its
+ * commit. Only a few commits are measured in several sessions. So the estimate also uses the differences between parts of recordings (long
+ * runs of identical code). Together, these differences have the same weight as {@value #KNOWN} repeated sessions. If there are too few
+ * recordings, a default value is used instead. The result is the moderated variance of Smyth 2004, "Linear models and empirical Bayes
+ * methods for assessing differential expression in microarray experiments". The noise within each session is not subtracted, so the
  * estimate tends to be too large.
  *
- * <p>An interval between two sessions is widened like the prediction interval of a meta-analysis (Higgins, Thompson, Spiegelhalter 2009). Each
- * of the two sessions adds {@code (t * sigma)^2} to the squared half width of the interval. Student's t makes the interval wider if there are
- * few repetitions.
+ * <p>The confidence interval of a comparison between two sessions is widened like the prediction interval of a meta-analysis (Higgins,
+ * Thompson, Spiegelhalter 2009). Each of the two sessions adds {@code (t * sigma)^2} to the squared half width of the interval. Student's t
+ * makes the interval wider if there are few repetitions.
  *
- * @param sigma standard deviation of the logarithms of the sessions' levels
+ * @param sigma standard deviation between sessions, on a logarithmic scale
  * @param repetitions number of sessions, not counting the first session of each commit
  * @param recorded whether recordings were available, so that no guess was needed
  */

@@ -73,7 +73,7 @@ public final class SignedRank {
         return averages;
     }
 
-    /** Returns the probability of each sum of positive ranks if all signs are random. */
+    /** Returns the null distribution of the signed-rank statistic for {@code n} pairs: the probability of each sum of positive ranks. */
     private static double[] distribution(final int n) {
         final double[] probability = new double[n * (n + 1) / 2 + 1];
         probability[0] = 1;

@@ -23,7 +23,7 @@ public final class MembershipChange {
         ADD_LEARNER,
         /** The node leaves the cluster. */
         REMOVE,
-        /** The membership does not change. The application may use this operation as a message about the node. */
+        /** The membership does not change. The application may give this operation its own meaning. */
         UPDATE
     }
 
@@ -33,9 +33,9 @@ public final class MembershipChange {
          * A change with at most one operation uses no joint membership. A larger change uses one, and the leader ends it automatically.
          */
         AUTO,
-        /** Through a joint membership that the leader ends automatically. */
+        /** The change uses a joint membership, and the leader ends it automatically. */
         IMPLICIT,
-        /** Through a joint membership that ends only with another change. */
+        /** The change uses a joint membership. The caller must end it with a second change. */
         EXPLICIT
     }
 

@@ -26,8 +26,8 @@ final class FrozenPages {
     private final PageTable table;
     private final int pageCount;
     /**
-     * One flag per page number. It is set if the arena's page now uses other memory, or was free when the snapshot was taken. Only the
-     * arena's thread uses this field.
+     * One flag per page number. It is set if the arena may write to the page: the arena has its own copy, or the page was free when the
+     * snapshot was taken. Only the arena's thread uses this field.
      */
     private final BitSet apart;
 

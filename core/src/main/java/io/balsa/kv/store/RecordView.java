@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * A view of a key and its value at some revision. The value is in a leaf of the tree, or in the history.
  *
- * <p>Threading: one thread. Ownership: valid until its cursor moves or the store changes.
+ * <p>Threading: one thread. Ownership: valid until the cursor that returned this view moves, or the store changes.
  */
 public final class RecordView {
     private final PageTable valuePages;

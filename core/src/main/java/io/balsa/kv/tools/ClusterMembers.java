@@ -95,15 +95,15 @@ final class ClusterMembers {
     }
 
     /**
-     * Adds a running node, first as a learner, then as a voter when it has caught up. This method waits for that without a time limit. The
-     * node must catch up first, because a voter without the log could prevent the other members from committing entries.
+     * Adds a running node, first as a learner, then as a voter when it has caught up. There is no time limit for catching up. The node must
+     * catch up first, because a voter without the log could prevent the other members from committing entries.
      *
      * @throws ClusterException when the node does not answer at any of the addresses
      */
     void add(final int nodeId) {
         final String address = addressOf(nodeId);
         final String members = ClusterChange.send(administrator(), ClusterOperation.ADD_LEARNER, nodeId);
-        // A node that was already a voter stays a voter, so check the result before printing it.
+        // A node that was already a voter stays a voter, so print this line only for a learner.
         if (learnersIn(members).contains(Integer.toString(nodeId))) {
             out.println("node " + nodeId + " is a learner: " + members);
         }

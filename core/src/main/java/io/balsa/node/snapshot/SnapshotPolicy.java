@@ -5,11 +5,11 @@ package io.balsa.node.snapshot;
  *
  * @param nodeId id of this node
  * @param everyEntries number of applied entries between two snapshots; 0 for snapshots only on request
- * @param mostLogBytes length of the log, in bytes, at which a snapshot is taken even if {@code everyEntries} is not reached. Each
- *     member uses a limit between half of this value and the full value, or the length of its last snapshot if that is larger
+ * @param mostLogBytes length of the log, in bytes, at which a snapshot is taken even if {@code everyEntries} is not reached. Each member
+ *     uses a different limit, from 50% to 100% of this value. The limit is at least the length of the member's last snapshot
  * @param tailEntries number of entries before the oldest snapshot that the log keeps for followers
  * @param segmentBytes length of a log segment in bytes
- * @param leastRoomBytes a log that cannot grow counts as full if it has less room than this, in bytes
+ * @param leastRoomBytes minimum free room in a log that cannot grow, in bytes; with less room, the log counts as full
  * @param writeBytesPerSecond maximum speed at which a snapshot is written
  * @param prefersFollowers whether the node asks followers for the parts of a snapshot before it asks the leader
  * @param electionTimeoutNs shortest election timeout; the node waits at least this long for a part of a snapshot

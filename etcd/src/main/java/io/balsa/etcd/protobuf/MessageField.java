@@ -18,9 +18,9 @@ final class MessageField {
     final FieldKind kind;
     final boolean isRepeated;
     final boolean isUnsigned;
-    /** Value of the component if the message does not contain the field. */
+    /** Value to use if a received message does not contain this field. */
     final @Nullable Object defaultValue;
-    /** Type of the value, or of one element. */
+    /** Java type of the value. For a repeated field, the type of its elements. */
     final Class<?> type;
 
     /** All constants of the field's type, if it is an enum. */
@@ -34,7 +34,7 @@ final class MessageField {
      */
     private @Nullable MessageType<?> messageType;
 
-    /** @param position position of the component, starting at 1 */
+    /** @param position position of the component in its Java record, starting at 1; the default field number */
     MessageField(final RecordComponent component, final int position) {
         final Field field = component.getAnnotation(Field.class);
         number = field == null || field.number() == 0 ? position : field.number();
@@ -90,7 +90,7 @@ final class MessageField {
         }
     }
 
-    /** Returns whether a value is the default, which both formats omit. */
+    /** Returns whether a value is the default. The binary format and JSON both omit default values. */
     boolean isDefault(final Object value) {
         return switch (kind) {
             case LONG -> (Long) value == 0;

@@ -48,8 +48,8 @@ public record PeerSetup(
             final Path folder,
             final Path buffers) {
         final int count = nodes * PORTS_PER_NODE;
-        // Start at a different block in each process. Otherwise, runs that start at the same moment would choose the
-        // same ports.
+        // Each process starts its search at a different block of ports. Otherwise, runs that start at the same moment
+        // would choose the same ports.
         int first = LOWEST_PORT + (int) (ProcessHandle.current().pid() % PLACES) * PORTS_PER_NODE;
         while (true) {
             final List<Integer> ports = FreePorts.find(first, count);
@@ -84,7 +84,7 @@ public record PeerSetup(
         return HOST + ":" + port(node, number);
     }
 
-    /** Returns one address for each node, separated by commas. Each address has the node's port with the given number. */
+    /** Returns one address for each node, separated by commas. {@code number} selects one of each node's ports, starting at 0. */
     public String addresses(final int number) {
         return IntStream.range(0, nodes).mapToObj(node -> address(node, number)).collect(Collectors.joining(","));
     }

@@ -6,17 +6,17 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One load, which is the same for every system.
+ * One workload, which is the same for all compared systems.
  *
  * @param outstanding outstanding commands of a closed loop, 0 for an open one
  * @param ratePerSecond rate of an open loop, 0 for a closed one
  * @param commandBytes size of each command
  * @param killsLeader whether the leader is killed during the load. If so, the load measures only the time from the kill
  *     until a new command is answered.
- * @param logMegabytes size of the log that the nodes must recover after all of them were killed; 0 for other loads. Such a load measures
- *     only the time from the restart until a command is answered.
- * @param store what the load does in a key-value store; null if the load sends plain commands. The values in the store have the size of a
- *     command.
+ * @param logMegabytes size of the log that the nodes must recover after all of them were killed; 0 for other loads. A load with this
+ *     recovery measures only the time from the restart until a command is answered.
+ * @param store what the load does in a key-value store; null if the load sends plain commands. Each value in the store has
+ *     {@code commandBytes} bytes.
  */
 public record PeerLoad(
         int outstanding,
@@ -38,12 +38,12 @@ public record PeerLoad(
         return new PeerLoad(0, ratePerSecond, commandBytes, false, 0, null);
     }
 
-    /** Returns an open loop in which the leader is killed. */
+    /** Returns a workload with a fixed rate, during which the leader is killed. */
     public static PeerLoad failover(final int commandBytes) {
         return new PeerLoad(0, FAILOVER_RATE, commandBytes, true, 0, null);
     }
 
-    /** Returns a closed loop that writes a log. Then all nodes are killed and start again. */
+    /** Returns a workload that writes {@code logMegabytes} to the log, and then kills and restarts all nodes. */
     public static PeerLoad recovery(final int logMegabytes, final int commandBytes) {
         return new PeerLoad(RECOVERY_OUTSTANDING, 0, commandBytes, false, logMegabytes, null);
     }

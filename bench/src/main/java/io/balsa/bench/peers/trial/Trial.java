@@ -119,8 +119,8 @@ public final class Trial {
     }
 
     /**
-     * Runs every load for a short time. A JVM compiles code again when the load changes. That compilation must not be measured, because it
-     * takes more processor time than the commands themselves.
+     * Runs every workload for a short time. The JIT compiler recompiles code when the workload changes. That compilation must not be
+     * measured, because it takes more processor time than the commands themselves.
      */
     private void warmUp(final PeerSystem system, final PeerSetup setup) throws InterruptedException {
         for (final PeerLoad load : plan.loads()) {

@@ -66,7 +66,7 @@ final class ComparisonTables {
                 verdict.metric().toString());
     }
 
-    /** Returns the time of an arm with its unit. */
+    /** Returns the time that was measured for one arm (one side of the comparison), as text with a unit. */
     static String level(final Benchmark benchmark, final Verdict verdict, final List<ForkRecord> arm) {
         final OptionalDouble level = benchmark.level(verdict, arm);
         if (level.isEmpty() || !Double.isFinite(level.getAsDouble())) {
@@ -75,7 +75,7 @@ final class ComparisonTables {
         return TimeUnit.of(benchmark.forks().get(0).unit(), level.getAsDouble()).text(level.getAsDouble());
     }
 
-    /** Returns a table of the bytes that operations allocate. */
+    /** Returns a table of the allocated bytes per operation. */
     Table allocations() {
         final Table table = new Table(
                 "Allocation: median bytes per operation",

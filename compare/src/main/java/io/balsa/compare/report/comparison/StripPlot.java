@@ -18,7 +18,7 @@ final class StripPlot {
     private static final int AXIS = 22;
     private static final int TICKS = 6;
 
-    /** Each point is shifted up or down, depending on its block number. So points with equal times do not hide each other. */
+    /** Scale of the vertical shift of the points, in pixels. The shift keeps points with equal times from hiding each other. */
     private static final int SPREAD = 26;
 
     private static final int SPREAD_STEP = 11;
