@@ -23,7 +23,7 @@ final class DueTimers {
     private int count;
     private int taken;
 
-    /** @param batch number of ids whose slots in the timer index are prefetched together */
+    /** @param batch number of timers whose slots in the index are loaded into the CPU cache together */
     DueTimers(final TimerIndex index, final int batch) {
         this.index = index;
         this.batch = batch;
@@ -100,7 +100,7 @@ final class DueTimers {
         ids = sorted;
     }
 
-    /** Inverts the sign bit, so that negative ids come first. */
+    /** Returns one byte of an id for the radix sort. The sign bit is inverted, so that negative ids sort first. */
     private static int byteOf(final long id, final int shift) {
         return (int) ((id ^ Long.MIN_VALUE) >>> shift) & (BYTE_VALUES - 1);
     }

@@ -25,7 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  *
  * <p>All fields are little endian. This part starts with a negative number. Older releases expect the number of
- * sessions at that position. So older releases reject a snapshot with owners.
+ * sessions at that position. So older releases reject a snapshot with owners instead of misreading it.
  *
  * <p>Threading: stateless.
  */
@@ -37,7 +37,7 @@ final class OwnerImage {
 
     private OwnerImage() {}
 
-    /** Copies the owners, if there are any. */
+    /** Adds the owner of each session to the image. Adds nothing if no session has an owner. */
     static void add(final SessionTable table, final SessionImage image) {
         final Map<Long, String> owners = new LinkedHashMap<>();
         table.forEach((session, replies) -> {

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * times (dissertation, section 6.3).
  *
  * <p>The table is part of the replicated state. Each decision depends only on the log entries so far, so all replicas make the same
- * decisions. The limits come from the entries that open sessions. The least recently used session is the one whose last entry has the
- * lowest index.
+ * decisions. For this reason, the table's limits come from the log entries that open sessions. The least recently used session is the one
+ * whose last entry has the lowest index.
  *
  * <p>The state is hashed and written in a fixed order: from the least to the most recently used session, and in each session by sequence
  * number.
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: the apply thread. Ownership: buffers are borrowed for the call.
  */
 public final class SessionTable {
-    /** Maximum window of a session. A larger window in the log is reduced to this one. */
+    /** Maximum window of a session, in sequence numbers. A larger window in the log is reduced to this value. */
     public static final int MAX_WINDOW = 1 << 16;
     /**
      * Highest limit that the log can set for the length of a response, in bytes. A higher limit is reduced to this
@@ -63,8 +63,8 @@ public final class SessionTable {
     /** Objects of closed sessions, for reuse. */
     private final ArrayDeque<Session> spare = new ArrayDeque<>();
     /**
-     * Sentinel of the circular list of sessions, which is ordered by last use. {@code newer} is the least recently used session, and
-     * {@code older} the most recently used one.
+     * Sentinel of the circular list of sessions, which is ordered by last use. The list wraps around here: {@code ends.newer} is the
+     * least recently used session, and {@code ends.older} is the most recently used session.
      */
     private final Session ends = new Session();
 
@@ -115,8 +115,8 @@ public final class SessionTable {
     /**
      * Sets the maximum length of responses to later commands.
      *
-     * @param bytes the new limit, which is reduced to at most {@link #MAX_RESPONSE_BYTES}. A negative value takes
-     *     effect only if a limit is already set: its absolute value then replaces that limit. 0 changes nothing
+     * @param bytes the new limit, which is reduced to at most {@link #MAX_RESPONSE_BYTES}. For a negative value, its absolute value
+     *     replaces an existing limit, but never sets the first limit. 0 changes nothing
      */
     void limitResponses(final int bytes) {
         if (bytes > 0) {
@@ -151,7 +151,7 @@ public final class SessionTable {
      * command acknowledges.
      *
      * @param sequence number of the command in its session, from 1
-     * @param ackedSequence the client has received the replies of all commands up to this one
+     * @param ackedSequence the client has received the replies of all commands up to this sequence number
      */
     public Admission admit(final long sessionId, final long sequence, final long ackedSequence) {
         current = null;
@@ -304,7 +304,7 @@ public final class SessionTable {
         newSession(sessionId, window).restore(ackedSequence);
     }
 
-    /** Restores a reply of the last restored session. */
+    /** Adds a reply from a snapshot to the session that was restored last. */
     void restoreReply(final long sequence, final ResponseStatus status, final DirectBuffer buffer, final int length) {
         ends.older.keep(sequence, replies.store(status.code(), buffer, 0, length));
     }

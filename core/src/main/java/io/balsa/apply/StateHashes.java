@@ -11,8 +11,8 @@ import org.agrona.concurrent.NanoClock;
  *
  * <p>The hash is {@link StateMachine#quickHash}. If the state machine has no quick hash, {@link StateMachine#stateHash}
  * is used, but only at the indexes that {@link HashPace} allows. The highest bits of a hash from {@code stateHash} are
- * set to a fixed value. So such a hash is never compared with a quick hash. Another node may report quick hashes if it
- * runs a newer build of the state machine.
+ * set to a fixed value. This mark prevents a comparison with a quick hash, which a node with a newer build of the state machine may
+ * report.
  *
  * <p>The agent ends a batch of entries at {@link #nextIndex}, and takes the hash between batches. So the agent need not check after each
  * entry whether a hash is due.
@@ -22,7 +22,7 @@ import org.agrona.concurrent.NanoClock;
 public final class StateHashes {
     /** Result if there is no hash. */
     public static final long NONE = 0;
-    /** Number of hashes to keep. At a million entries per second, these cover the last half second. */
+    /** Number of hashes to keep. At a million entries per second, the kept hashes cover the last half second. */
     private static final int KEPT = 64;
 
     private static final int MARK_SHIFT = 48;

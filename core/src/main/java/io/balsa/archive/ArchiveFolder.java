@@ -82,7 +82,7 @@ final class ArchiveFolder implements AutoCloseable {
     }
 
     /**
-     * Returns whether the files belong to the log of the node. Returns false only if that cannot be decided yet. This happens if the files
+     * Returns true if the files belong to the log of the node. Returns false if that cannot be decided yet. This happens if the files
      * contain the origin (random id) of their log, but the node does not yet know the origin of its own log.
      *
      * @throws StorageException if they belong to another log
@@ -103,7 +103,7 @@ final class ArchiveFolder implements AutoCloseable {
         return node.origin() != 0 || owners.stream().allMatch(owner -> owner.origin() == 0);
     }
 
-    /** Returns the error for a folder with the files of another log. */
+    /** Returns the error to throw if the folder contains the files of another log. */
     StorageException foreign(final String difference) {
         return new StorageException("the archive contains another log: folder=" + path + ", " + difference
                 + "; move this folder away, or set another archive.dir");
@@ -120,7 +120,7 @@ final class ArchiveFolder implements AutoCloseable {
         return newest == null ? 0 : newest.getValue().head().index();
     }
 
-    /** Returns the last file with entries after the newest snapshot, or null if there is none. */
+    /** Returns the last of the entry files that follow the newest snapshot without a gap, or null if there is none. */
     @Nullable
     EntryFile lastFile() {
         EntryFile last = null;
@@ -157,7 +157,7 @@ final class ArchiveFolder implements AutoCloseable {
                 + snapshots.values().stream().mapToLong(SnapshotFile::length).sum();
     }
 
-    /** Records the new head of a file. */
+    /** Updates this folder's information about an entry file after the file's header has changed. */
     void note(final EntryFile file) {
         entries.put(file.path(), file);
     }
@@ -193,7 +193,8 @@ final class ArchiveFolder implements AutoCloseable {
             if (bytes() <= maxBytes) {
                 return;
             }
-            // Delete older snapshots before their entries. A snapshot without its entries would look like a gap.
+            // Delete old snapshots first, then old entries. A snapshot without the entries after it would look like a
+            // gap in the archive.
             final List<Path> older =
                     new ArrayList<>(snapshots.headMap(base.path()).keySet());
             entries.values().stream()

@@ -56,7 +56,7 @@ final class RemainingLog {
         }
     }
 
-    /** Returns the runs that follow the newest snapshot without a gap, directly or through other runs. */
+    /** Returns the ranges of entries that continue the newest snapshot without a gap. */
     private List<EntryRun> afterSnapshot() {
         final List<EntryRun> reached = new ArrayList<>();
         for (final EntryRun run : runs) {
@@ -103,7 +103,8 @@ final class RemainingLog {
 
     /**
      * Calls the consumer for each entry that can be read but not applied, because earlier entries are missing. Skips entries that were certainly
-     * never committed. Those entries have an older term than the last entry of this log, or contradict the newest snapshot.
+     * never committed. An entry is skipped if its term is older than the term of this log's last entry, or if it contradicts the newest
+     * snapshot.
      */
     void forEachUnreachable(final EntryConsumer consumer) {
         final MutableLong passed = new MutableLong(newest.index());

@@ -61,7 +61,7 @@ public interface ClientPort extends AutoCloseable {
      * @param isMember returns whether a node is in the current membership; borrowed for the call
      */
     default void setMembers(final Map<Integer, String> addresses, final IntPredicate isMember) {
-        // A port may ignore this call. Its settings must then contain the addresses of all members.
+        // If a port does not override this method, its settings must contain the addresses of all members.
     }
 
     /** Returns the counters of the port. */

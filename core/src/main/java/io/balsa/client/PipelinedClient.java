@@ -71,7 +71,7 @@ public final class PipelinedClient implements AutoCloseable {
         this(config, handler, SystemNanoClock.INSTANCE, config.sockets());
     }
 
-    /** Creates a client with its own clock and sockets. */
+    /** Creates a client that uses the given clock and socket provider. */
     PipelinedClient(
             final ClientConfig config,
             final ReplyHandler handler,
@@ -110,7 +110,7 @@ public final class PipelinedClient implements AutoCloseable {
         }
     }
 
-    /** Returns whether there is a session with the leader, so that requests are accepted. */
+    /** Returns whether the client has a session with the leader and can therefore accept requests. */
     public boolean isConnected() {
         return !closed && commands.isConnected();
     }
@@ -255,7 +255,7 @@ public final class PipelinedClient implements AutoCloseable {
                 : added(queries.offer(buffer, offset, length, mode, deadlineNs, nowNs), queries.unsentBytes());
     }
 
-    /** Returns whether a full disk has kept the leader from opening a session. That leader still answers queries. */
+    /** Returns whether the leader could not open a session because its disk is full. The leader still answers queries. */
     boolean isDiskFull() {
         return commands.isDiskFull();
     }
@@ -317,7 +317,7 @@ public final class PipelinedClient implements AutoCloseable {
                 flush();
             } catch (final OutOfMemoryError e) {
                 // The request was accepted. Do not throw the error, or the caller would offer the request a second
-                // time. The next poll tries to send it again.
+                // time. The next poll tries to send the request again.
             }
         }
         return sequence;

@@ -35,15 +35,15 @@ final class RequestPump implements Runnable, ReplyHandler {
     private final CompletableFuture<Boolean> connected = new CompletableFuture<>();
     private final long connectDeadlineNs;
     /**
-     * The maps of unanswered commands and queries are large enough to never grow. Growing could fail on a full heap, and a request that was
-     * already passed to the client would then be lost.
+     * The maps of unanswered commands and queries are created so large that they never grow. Growing could fail on a full heap, and the
+     * pump would then lose track of a request that the client has already accepted.
      */
     private final Long2ObjectHashMap<Request> commands;
 
     private final Long2ObjectHashMap<Request> queries;
     /**
-     * Commands to send again because their session was lost before they had an effect. They are sent before new
-     * commands, to keep the order.
+     * Commands to send again because their session was lost before they were applied. They are sent before new commands, to keep the
+     * order.
      */
     private final Deque<Request> again = new ArrayDeque<>();
     /**
@@ -84,7 +84,7 @@ final class RequestPump implements Runnable, ReplyHandler {
 
     /**
      * Returns a future that completes when a leader first accepts the client. It completes exceptionally if the client
-     * fails to connect. If the pump continues without a leader, the future is complete from the start.
+     * fails to connect. If {@code endsWithoutLeader} is false, the future is complete from the start.
      */
     CompletableFuture<Boolean> connected() {
         return connected;
@@ -133,8 +133,8 @@ final class RequestPump implements Runnable, ReplyHandler {
             try {
                 goesOn = step();
             } catch (final OutOfMemoryError e) {
-                // Callers wait for their futures without a time limit. So retry until the heap has room for the
-                // exceptions that complete these futures.
+                // Close the client, but keep looping until the heap has room to fail all pending futures. Otherwise
+                // their callers would wait forever.
                 closed = true;
             }
         }
@@ -164,8 +164,8 @@ final class RequestPump implements Runnable, ReplyHandler {
             if (!connected.isDone()) {
                 throw e;
             }
-            // Other nodes may accept the client, now or later. If no node does so in time, the requests fail with an
-            // exception that gives the reason.
+            // Ignore the rejection, because another node may still accept the client. If no node does so in time, the
+            // requests fail with an exception that gives the reason.
         }
         // Clear the interrupt flag, which code chained to a future may have set. While the flag is set, the selector
         // never waits.

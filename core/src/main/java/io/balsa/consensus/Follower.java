@@ -18,9 +18,9 @@ final class Follower {
 
     private long matchedIndex;
     /**
-     * Highest index that is known to be in the leader's log. A snapshot received from another member may have a higher index, if a later
-     * leader has committed more. The node must not acknowledge that index: a leader stops if it gets an acknowledgement for entries that it
-     * does not have.
+     * Highest index that is known to be in the leader's log. The node must not acknowledge a higher index: a leader stops if it gets an
+     * acknowledgement for entries that it does not have. This node's snapshot can have a higher index if it contains entries that a later
+     * leader has committed.
      */
     private long leaderIndex;
 
@@ -39,7 +39,7 @@ final class Follower {
     private long wantedSnapshotIndex = NONE;
     private boolean snapshotRequestOwed;
     private long askedAtTick;
-    /** Whether the log had no room for the entries of an append, and has not stored any entry since that append. */
+    /** Set when the log has no room for the entries of an append. Cleared when the log stores an entry again. */
     private boolean lacksRoom;
 
     Follower(final RaftState state, final TickClock clock, final ReadIndexQueue reads, final LostEntries lostEntries) {
@@ -141,8 +141,8 @@ final class Follower {
     }
 
     /**
-     * Removes entries that another leader wrote in a term with two leaders. The current leader has different entries with the same indexes
-     * and terms.
+     * Removes entries that another leader wrote in the same term as the current leader. A term can have two leaders after a disk has lost
+     * data. The current leader has different entries with the same indexes and terms.
      */
     void discard(final long fromIndex) {
         if (fromIndex <= state.commitIndex()) {
@@ -165,12 +165,13 @@ final class Follower {
         noteReadRound(readRound);
         heartbeatReplyOwed = true;
         reportedCommitIndex = Math.max(reportedCommitIndex, leaderCommitIndex);
-        // The commit index in a heartbeat is never above an index that this node has acknowledged. So a shorter log
-        // means that this node has lost entries.
+        // The commit index in a heartbeat is never above an index that this node has acknowledged. So if the log ends
+        // before that commit index, this node has lost entries.
         lostEntries.onReported(leaderCommitIndex);
         final long index = Math.min(leaderCommitIndex, state.lastIndex());
-        // If this node has lost entries, its entry at this index may be from another leader. But if the entry has the
-        // current term, it is from the current leader, and both logs are equal up to it (paper, 5.3).
+        // Commit beyond matchedIndex only if the entry at this index has the current term. The log then matches the
+        // leader's log up to this index (paper, 5.3). If this node has lost entries, an entry of an older term may
+        // differ from the leader's entry.
         final boolean isLeadersOwn =
                 index > state.commitIndex() && state.terms().matches(index, state.term());
         state.commitTo(isLeadersOwn ? index : Math.min(index, matchedIndex));
@@ -252,7 +253,7 @@ final class Follower {
     }
 
     private boolean drainReadRequest(final RaftOutput output) {
-        // unansweredReadId() is 0 if this node is about to reject the reads, so the leader is then not asked.
+        // Do not ask the leader if this node is about to reject the reads. In that case, unansweredReadId() is 0.
         final long readId = reads.isUnasked() ? reads.unansweredReadId() : 0;
         if (readId == 0 || !output.sendReadRequest(state.leaderId(), state.term(), readId, false)) {
             return false;
@@ -308,7 +309,10 @@ final class Follower {
         return true;
     }
 
-    /** Stores the read round of a message. A new round is answered immediately with a heartbeat reply, because reads do not need a sync. */
+    /**
+     * Stores the read round of a message. The follower confirms a new round with a heartbeat reply, which does not wait for a disk
+     * sync.
+     */
     private void noteReadRound(final long readRound) {
         if (readRound > seenReadRound) {
             seenReadRound = readRound;

@@ -80,11 +80,11 @@ public interface RaftInput {
     void onMembershipEntry(long index);
 
     /**
-     * Reports that a part of a long message from a leader, such as an append request, has arrived. This call is only necessary if a
-     * long message can delay heartbeats for more than an election timeout.
+     * Reports that a part of a long message from a leader, such as an append request, has arrived. This shows that the leader is alive.
+     * This call is only necessary if a long message can delay heartbeats for more than an election timeout.
      */
     default void onPartReceived(final int peerId) {
-        // Optional: with short messages, heartbeats are sufficient.
+        // Ignoring this call is safe if all messages are short, because heartbeats then arrive in time.
     }
 
     /** Reports a broken connection to a peer. Sent messages may be lost. */

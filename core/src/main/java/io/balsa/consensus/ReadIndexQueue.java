@@ -8,16 +8,16 @@ package io.balsa.consensus;
  * proves that no later leader had committed anything when the round started. So the stored index includes all writes that were acknowledged
  * before the reads were requested.
  *
- * <p>A read is never added to a running round, because its client may already have seen a commit after the round's index. An answer
- * confirms its own round and all earlier ones. A follower asks its leader to confirm its reads, and repeats the request until it gets an
- * answer.
+ * <p>A read is never added to a running round, because its client may already have seen a commit with a higher index than the round has
+ * stored. An answer confirms its own round and all earlier ones. A follower asks its leader to confirm its reads, and repeats the request
+ * until it gets an answer.
  *
  * <p>Threading: the owner of the {@link Raft}.
  */
 final class ReadIndexQueue {
     private static final long[] NONE = {};
 
-    /** Maximum number of rounds at the same time. Further reads wait and share the next round. */
+    /** Maximum number of unconfirmed read rounds. Further reads wait and share the next round. */
     private static final int MAX_ROUNDS = 32;
 
     // To save memory, these arrays are allocated only when the first round starts. In a process with many Raft groups,

@@ -30,7 +30,7 @@ public record RecoveredState(
     /** Value of {@code voteFromIndex} for a node that has forgotten its earlier votes. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** Creates the state of a node that has lost nothing. */
+    /** Creates the state of a node that has lost no entries, and so may vote immediately. */
     public RecoveredState(
             final Membership membership,
             final long term,
@@ -51,7 +51,7 @@ public record RecoveredState(
     }
 
     /**
-     * Returns this state for a node that has lost entries up to an index. The node votes again after it has received these
+     * Returns a copy of this state for a node that has lost entries up to {@code index}. The node votes again after it has received these
      * entries again.
      */
     public RecoveredState votingFrom(final long index) {

@@ -6,7 +6,7 @@ package io.balsa.consensus;
  *
  * <p>A leader proposes a change only after all earlier ones are applied. So a log with two changes proves that the first one is committed.
  * A restarted node needs this proof until it hears from a leader. Without the proof, the node might start an election with a membership
- * that is two changes old. The majorities of the two memberships might then not share a voter.
+ * that is two changes old. A majority of that old membership might share no voter with a majority of the newest one.
  *
  * <p>Threading: the owner of the {@link Raft}. Source: dissertation, 4.1.
  */

@@ -17,7 +17,7 @@ public final class RoomToOverwrite {
     private volatile LongSupplier mostNewBytes = () -> Long.MAX_VALUE;
 
     /**
-     * Creates an object for one directory.
+     * Creates the reserve for one directory.
      *
      * @param leftBytes see {@link Disk#roomToOverwrite}
      * @param leastBytes size of the reserve, in bytes
@@ -27,7 +27,7 @@ public final class RoomToOverwrite {
         this.leastBytes = leastBytes;
     }
 
-    /** Returns how many existing bytes can still be overwritten. */
+    /** Returns how many bytes can still be overwritten before a copy-on-write file system is full. */
     public long leftBytes() {
         return leftBytes.getAsLong();
     }
@@ -45,7 +45,7 @@ public final class RoomToOverwrite {
         mostNewBytes = newMostNewBytes;
     }
 
-    /** Throws an exception if adding these bytes to a file would leave too little free space. */
+    /** Throws an exception if adding {@code newBytes} bytes to a file would leave too little free space. */
     public void requireBeside(final long newBytes) throws DiskFullException {
         final long mostBytes = mostNewBytes.getAsLong();
         if (newBytes > mostBytes) {

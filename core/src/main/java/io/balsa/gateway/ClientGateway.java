@@ -199,8 +199,7 @@ public final class ClientGateway implements ClientPort {
 
     private boolean isSilent(final GatewayConnection connection, final long nowNs) {
         if (connection.isReadPaused()) {
-            // The node has stopped reading from this connection for now, so it cannot know whether the client is
-            // silent.
+            // Do not treat the client as silent: the node has paused reading, so the client may have sent unread bytes.
             return false;
         }
         final boolean open = connection.state() == GatewayConnection.State.OPEN;

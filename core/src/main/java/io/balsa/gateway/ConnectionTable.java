@@ -55,7 +55,7 @@ final class ConnectionTable {
         }
     }
 
-    /** Returns the slot of a connection id, from 0 to 65,535. */
+    /** Returns the table slot (0 to 65,535) that a connection id refers to. */
     static int slotOf(final long connectionId) {
         return (int) (connectionId & SLOT_MASK);
     }

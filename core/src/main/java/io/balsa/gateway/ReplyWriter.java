@@ -117,8 +117,8 @@ final class ReplyWriter {
             final int bodyLength) {
         final int headLength = ClientFrame.HEAD_LENGTH + CommandReplyEncoder.BLOCK_LENGTH;
         if (headLength + bodyLength > largestFrame) {
-            // The response limit in the log can be higher than the limit that this node has told the client. The client
-            // would treat a longer frame as damaged and repeat the command forever.
+            // The log may allow longer responses than this node has announced to the client. Send an error instead: the
+            // client would treat the long frame as damaged and repeat the command forever.
             commandReply(connection, sessionId, sequence, ResponseStatus.RESPONSE_TOO_LARGE.code(), body, offset, 0);
             return;
         }
@@ -243,7 +243,8 @@ final class ReplyWriter {
             if (connection.sendBuffer().isAttached()) {
                 flush(connection);
             } else {
-                // A flush frees the buffers of those clients that have read their replies.
+                // This connection got no send buffer. Flush all connections, which frees the buffers of clients that
+                // have read their replies.
                 flushAll();
             }
             at = connection.isConnected() ? connection.claimMore(length) : SendBuffer.FULL;
@@ -257,7 +258,7 @@ final class ReplyWriter {
 
     /**
      * Ends the connection after the client has read the buffered replies. If the connection were closed at once, a client with large
-     * replies would request all of them again and again.
+     * replies would lose them, send the same requests again, and never make progress.
      */
     private void endAfterWhatFitted(final GatewayConnection connection) {
         if (connection.isWritePending()) {

@@ -142,7 +142,10 @@ final class RequestDispatcher {
         return isRequest() ? onRequest(connection, buffer, offset, length) : Verdict.BAD;
     }
 
-    /** Does not check the version: a client with another version must get an answer that names the reason. */
+    /**
+     * Returns whether the message is a ClientHello of any version. A client with an unsupported version must be told why it is
+     * rejected.
+     */
     private boolean isHello() {
         return header.schemaId() == ClientHelloDecoder.SCHEMA_ID
                 && header.templateId() == ClientHelloDecoder.TEMPLATE_ID
@@ -281,13 +284,13 @@ final class RequestDispatcher {
             final UnsafeBuffer text = tooLarge("command", commandBytes);
             final int status = ResponseStatus.TOO_LARGE.code();
             writer.commandReply(connection, sessionId, sequence, status, text, 0, text.capacity());
-            // To keep the order, accept no later command on this connection. If the rejection is lost, the client sends
-            // this command again. A leader with a higher size limit could then append it after the later ones.
+            // Accept no later command on this connection. If the rejection is lost, the client sends this command
+            // again. A leader with a higher size limit could then append it after later commands, out of order.
             writer.reconnect(connection, leadership.leaderId());
             return Verdict.TAKEN;
         }
-        // Check the owner of the session before the session is routed to this connection. Otherwise, another user would
-        // get the replies of the session.
+        // Check the session's owner before the session's replies are routed to this connection. Otherwise, another user
+        // would get the replies of the session.
         final Decision decision = mayUse(connection, sessionId);
         if (decision == Decision.LATER) {
             return Verdict.BLOCKED;

@@ -14,11 +14,11 @@ import java.util.function.UnaryOperator;
  * <p>Threading: any thread.
  */
 final class KvConnection implements AutoCloseable {
-    /** Maximum time in milliseconds between two checks for changes. */
+    /** Maximum time in milliseconds between two queries for changes of watched keys. */
     private static final int MOST_PAUSE_MS = 50;
     /**
-     * Read mode that limits the age of the data. If a node is cut off from the leader and gets no more changes, the client then reads from
-     * the leader instead.
+     * Read mode for watches, which limits the age of the data. If a node is cut off from the leader and its data gets too old, the client
+     * reads from the leader instead.
      */
     private static final ReadMode RECENT = ReadMode.localWithin(Duration.ofSeconds(2));
 
@@ -30,7 +30,7 @@ final class KvConnection implements AutoCloseable {
         this.connection = connection;
     }
 
-    /** Returns the hub of a user. {@code readers} returns the user's query function for each read mode. */
+    /** Returns the hub that serves all watches of one user. {@code readers} returns the user's query function for each read mode. */
     synchronized KvWatchHub hub(final Function<ReadMode, UnaryOperator<byte[]>> readers) {
         return hubs.computeIfAbsent(readers, user -> new KvWatchHub(user.apply(RECENT), MOST_PAUSE_MS));
     }

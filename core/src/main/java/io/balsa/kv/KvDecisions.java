@@ -26,7 +26,7 @@ final class KvDecisions {
         next = 0;
     }
 
-    /** Returns the next decision, and keeps the read position. */
+    /** Returns the next decision without advancing the read position. */
     boolean peek() {
         return decisions[next];
     }

@@ -19,7 +19,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  *
  * <p>All numbers have eight bytes and are little endian. Times are in milliseconds. {@link KvResultLayout} defines the header of responses.
- * The header's field named "is then" has another meaning here: it is 1 if some keys or leases did not fit into the response.
+ * For transactions, the header's field "is then" names the executed branch. Here, that field is 1 if some keys or leases did not fit into
+ * the response.
  *
  * <p>Threading: stateless.
  */
@@ -91,7 +92,7 @@ public final class KvLeaseLayout {
     }
 
     /**
-     * Returns a lease with the keys that the response contains.
+     * Decodes a lease from a response. The result has only those keys of the lease that are in the response.
      *
      * @param id the requested lease
      * @throws KvException if there is no such lease

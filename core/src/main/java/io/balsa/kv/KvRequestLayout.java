@@ -99,7 +99,7 @@ public final class KvRequestLayout {
     public static final int LEASE_RENEW = 13;
     /** Executes a command or query with the rights of a user. */
     public static final int AS_USER = 14;
-    /** Makes a token valid for a user. */
+    /** Registers a login token for a user. */
     public static final int LOGIN = 15;
     /** Reads a value. */
     public static final int GET = 16;

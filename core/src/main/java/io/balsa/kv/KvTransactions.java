@@ -211,7 +211,7 @@ final class KvTransactions {
         return skipOther(buffer, block, at, isThen);
     }
 
-    /** Returns the offset of the first operation to execute. {@code at} is the offset after the conditions. */
+    /** Returns the offset of the first operation of the chosen branch. {@code at} is the offset after the conditions. */
     private int skipOther(final DirectBuffer buffer, final int block, final int at, final boolean isThen) {
         int first = at;
         for (int i = isThen ? 0 : KvItemLayout.operations(buffer, block); i > 0; i--) {

@@ -26,8 +26,8 @@ public interface LogCursor {
     /**
      * Like {@link #next}, but never waits for a sync.
      *
-     * @return false in the same case as {@code next}, and also if the next entry cannot be read before the next {@link LogStore#force} or
-     *     {@link LogStore#flush}
+     * @return false if the next entry is after {@code lastIndex}, or if the next entry cannot be read before the next
+     *     {@link LogStore#force} or {@link LogStore#flush}
      */
     default boolean tryNext(final long lastIndex) {
         return next(lastIndex);

@@ -87,7 +87,7 @@ final class LogSegment {
         hasHeader = true;
     }
 
-    /** Sets the end of the entries that recovery found. */
+    /** Sets the offset after the last entry that recovery found. */
     void recovered(final int endOffset) {
         written = endOffset;
         forced = endOffset;
@@ -158,8 +158,8 @@ final class LogSegment {
     void writeAgain(final ByteBuffer image, final int from, final int to) throws IOException {
         file.file().write(SegmentLayout.HEADER_OFFSET, image.slice(SegmentLayout.HEADER_OFFSET, StoredRecord.LENGTH));
         file.file().write(from, image.slice(from, to - from));
-        // Zero the rest of the page, because the next write expects zeroes there. A reused file may still have old
-        // bytes there, although the image shows zeroes.
+        // Zero the rest of the page, because the next write expects zeroes there. A reused file may still contain old
+        // bytes, even where the given image has zeroes.
         file.file().writeZeroes(to, SegmentLayout.pageEnd(to) - to);
         writeRecord(SegmentLayout.CUT_OFFSET, new StoredRecord());
     }
@@ -173,7 +173,7 @@ final class LogSegment {
     /**
      * Durably removes everything from {@code offset} on. The removed bytes become zero, at least to the end of the page.
      *
-     * @param until end of the bytes that may differ from zero, exclusive
+     * @param until offset from which the file already contains only zeroes
      */
     void cut(final int offset, final int until) throws IOException {
         final int end = Math.max(until, SegmentLayout.pageEnd(offset));
@@ -241,7 +241,7 @@ final class LogSegment {
         return file.path();
     }
 
-    /** Returns the number of the segment. */
+    /** Returns the sequence number of the segment. */
     long sequence() {
         return sequence;
     }

@@ -5,8 +5,8 @@ import java.util.zip.CRC32;
 
 /**
  * Computes the checksums that show whether a sector has changed. It uses CRC32, not the CRC32C of entries. A complete frame includes its
- * own checksum, so the CRC32C of a whole frame is the same for any content ({@link io.balsa.codec.EntryFrame}). So CRC32C would not show a
- * change in a sector that small frames fill exactly.
+ * own checksum, so the CRC32C of a whole frame is the same for any content ({@link io.balsa.codec.EntryFrame}). CRC32C would therefore
+ * miss a change in a sector that contains only whole frames.
  *
  * <p>Threading: one owner at a time.
  */

@@ -44,7 +44,7 @@ record SegmentHeader(StorageIdentity identity, long sequence, long firstIndex, l
     }
 
     /**
-     * Reads the header of a segment and checks that it belongs to this file.
+     * Reads the header of a segment and checks that the header belongs to this file.
      *
      * @throws StorageException if the header is damaged, has another format, belongs to another node, or is a copy of another segment
      */

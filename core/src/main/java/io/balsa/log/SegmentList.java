@@ -55,8 +55,8 @@ final class SegmentList {
     }
 
     /**
-     * Goes back from the segment of {@code untilIndex} as long as the segments fit into {@code bytes}. Returns the first index of the
-     * oldest segment that fits. The segment of {@code untilIndex} always counts as fitting.
+     * Returns the first index of the longest sequence of segments that ends with the segment of {@code untilIndex} and fits into
+     * {@code bytes}. The segment of {@code untilIndex} is always included, even if it is too large.
      */
     long firstIndexWithin(final long bytes, final long untilIndex) {
         final LogSegment[] current = segments;

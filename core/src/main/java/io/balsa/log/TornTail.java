@@ -9,10 +9,10 @@ import org.agrona.DirectBuffer;
 /**
  * Distinguishes damage from a write that a power cut has interrupted.
  *
- * <p>Before the write, the file contained zeroes. In a reused file, {@link SegmentImage} returns the old sectors as zeroes. An interrupted
- * (torn) write stores only some pieces of the data, in any combination, and the other pieces stay zero. So an incomplete entry is torn if
- * one of its pieces contains only zeroes. Complete entries after it do not prove damage, because they may be part of the same interrupted
- * write. An entry is damaged if its checksum is wrong, none of its pieces is zero, and a complete entry follows it.
+ * <p>Before the write, the file contained zeroes. If the file is reused, {@link SegmentImage} shows sectors with old content as zeroes.
+ * An interrupted (torn) write stores only some pieces of the data, in any combination, and the other pieces stay zero. So an incomplete
+ * entry is torn if one of its pieces contains only zeroes. Complete entries after it do not prove damage, because they may be part of the
+ * same interrupted write. An entry is damaged if its checksum is wrong, none of its pieces is zero, and a complete entry follows it.
  *
  * <p>A piece has {@link #PIECE_LENGTH} bytes, which is less than a sector. A disk writes whole sectors, but Linux allows changes to a page
  * while the disk reads it from memory. So the disk may store a sector in which only some cache lines already hold the new entries.
@@ -26,16 +26,16 @@ final class TornTail {
     /** Result of {@link #wholeEntryBehind} if there is no such entry. */
     static final int NONE = -1;
 
-    /** The unit in which a disk reads memory while a processor writes to it: a cache line. */
+    /** Smallest part of an interrupted write that can be missing, in bytes: one cache line. The class comment explains why. */
     static final int PIECE_LENGTH = 64;
 
     private TornTail() {}
 
     /**
-     * Throws if the first invalid entry is damaged rather than torn, because the log must not be truncated there.
+     * Checks that the first invalid entry is a torn write, not damage. The log must not be truncated at a damaged entry.
      *
      * @param scan positioned at the end of the last segment's valid entries
-     * @param dataEnd end of the last bytes that differ from zero
+     * @param dataEnd offset from which the file contains only zeroes
      * @throws StorageException if the entry is damaged
      */
     static void requireTorn(final Path file, final SegmentScan scan, final int dataEnd) {
@@ -54,7 +54,7 @@ final class TornTail {
         }
     }
 
-    /** Returns the offset of the first complete entry after the end of the scan, or {@link #NONE}. */
+    /** Returns the offset of the first complete entry after the offset where the scan stopped, or {@link #NONE}. */
     static int wholeEntryBehind(final SegmentScan scan, final int dataEnd) {
         final DirectBuffer buffer = scan.buffer();
         final int last = Math.min(dataEnd, buffer.capacity() - EntryFrame.HEADER_LENGTH + 1);
@@ -99,7 +99,7 @@ final class TornTail {
         return true;
     }
 
-    /** Returns the end of the last bytes that differ from zero, or {@code from} if all are zero. */
+    /** Returns the offset from which the buffer contains only zeroes. The result is at least {@code from}. */
     static int endOfData(final DirectBuffer buffer, final int from) {
         for (int offset = buffer.capacity() - Long.BYTES; offset >= from; offset -= Long.BYTES) {
             if (buffer.getLong(offset) != 0) {

@@ -10,7 +10,7 @@ public interface AnnouncementHandler {
     AnnouncementHandler NONE = new AnnouncementHandler() {
         @Override
         public void onPeerConnected(final int peerId) {
-            // Does nothing, because this node forwards no addresses.
+            // This handler has no addresses to send to the peer.
         }
 
         @Override

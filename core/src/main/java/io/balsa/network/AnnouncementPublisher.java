@@ -11,7 +11,7 @@ public final class AnnouncementPublisher {
     private final MessageSender sender;
     private final AnnouncementEncoder message = new AnnouncementEncoder();
 
-    /** Creates the publisher of a group. */
+    /** Creates the publisher for one Raft group. */
     public AnnouncementPublisher(final Transport transport, final int groupId) {
         sender = new MessageSender(transport, groupId, PeerMessage.BLOCK_OFFSET + AnnouncementEncoder.BLOCK_LENGTH);
     }

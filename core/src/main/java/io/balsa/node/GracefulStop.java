@@ -58,8 +58,8 @@ final class GracefulStop {
 
     /**
      * Returns whether the cluster does not need this node any more. After a transfer, the node stays until the next leader has committed an
-     * entry of its own term. In a cluster of two, the other node needs this node's vote. It also needs this node's acknowledgement to
-     * commit earlier entries.
+     * entry of its own term. The reason is that in a cluster of two, the other node needs this node to win the election and to commit
+     * earlier entries.
      */
     private boolean isDispensable(final Raft raft) {
         if (raft.isLeader()) {
@@ -68,7 +68,7 @@ final class GracefulStop {
         return !isHandingOver || raft.status().termAt(raft.commitIndex()) == raft.term();
     }
 
-    /** Returns whether another member can be leader. */
+    /** Returns whether another member can become leader. */
     static boolean hasSuccessor(final Raft raft) {
         final Membership membership = raft.membership();
         for (int slot = 0; slot < membership.memberCount(); slot++) {

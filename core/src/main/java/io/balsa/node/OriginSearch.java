@@ -30,7 +30,7 @@ final class OriginSearch {
     private final boolean mayBegin;
     private final UnsafeBuffer payload = new UnsafeBuffer(new byte[TermStart.LENGTH]);
 
-    /** @param mayBegin whether this node may write an origin as leader */
+    /** @param mayBegin whether this node, as leader, may create the origin (the log's random id) */
     OriginSearch(
             final int nodeId,
             final Raft raft,

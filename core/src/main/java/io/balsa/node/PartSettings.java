@@ -26,16 +26,16 @@ final class PartSettings {
     }
 
     /**
-     * Returns the versions of the peer protocol that the node uses. If the settings name an older version, the node behaves like the
-     * release with that protocol.
+     * Returns the versions of the peer protocol that the node uses. If {@code peer.version} is set to an older version, the node uses no
+     * newer version than that.
      */
     static ProtocolVersions versions(final NodeConfig config) {
         return ProtocolVersions.upTo(config.getInt(NodeSetting.PEER_VERSION));
     }
 
     /**
-     * Returns the newest command version of the node. If {@code peer.version} is set to a protocol without command versions, the result is
-     * 0.
+     * Returns the newest command version that the node supports. If {@code peer.version} is set to a protocol without command versions,
+     * the result is 0.
      */
     static int newestCommandVersion(final NodeConfig config, final StateMachine stateMachine) {
         if (config.isOn(NodeSetting.WITNESS)) {

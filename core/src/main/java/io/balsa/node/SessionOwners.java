@@ -23,7 +23,7 @@ final class SessionOwners implements SessionGuard {
     private final NanoClock clock;
     /** A leader that cannot reach a majority steps down within this time. */
     private final long stepDownNs;
-    /** The highest unknown session id that a client has used. The next field has the time at which that id was first used. */
+    /** The highest unknown session id that a client has used. {@code unknownSinceNs} is the time at which a client first used that id. */
     private long unknownId;
 
     private long unknownSinceNs;
@@ -44,8 +44,8 @@ final class SessionOwners implements SessionGuard {
     }
 
     /**
-     * Connects the client port and the state machine. The port needs the owner of each session. The state machine needs the user of each
-     * connection.
+     * Gives the client port and the state machine access to each other's information about users. The port needs the owner of each
+     * session. The state machine needs the user of each connection.
      */
     static void connect(
             final NodeConfig config,
@@ -68,8 +68,8 @@ final class SessionOwners implements SessionGuard {
     }
 
     /**
-     * {@inheritDoc} The request waits until owners are enabled, because otherwise the sessions of a new cluster's first clients would never
-     * get an owner.
+     * {@inheritDoc} A request to open a session waits until it is clear whether the cluster supports session owners. Otherwise the first
+     * sessions of a new cluster would never get an owner.
      */
     @Override
     public boolean canOpenOwned() {
@@ -85,8 +85,8 @@ final class SessionOwners implements SessionGuard {
             return users.mayUse(sessionId, user) ? Decision.YES : Decision.NO;
         }
         if (tls == TlsMode.OFF) {
-            // A check would protect nothing: without TLS, this node gives no session an owner, and cannot authenticate
-            // members either.
+            // Without TLS, do not wait until the session's owner is known. This node gives no session an owner and
+            // cannot authenticate members, so the check would protect nothing.
             return Decision.YES;
         }
         return sessionId > log.lastIndex() && isGuess(sessionId) ? Decision.NO : Decision.LATER;
@@ -95,8 +95,8 @@ final class SessionOwners implements SessionGuard {
     /**
      * Returns whether to reject a session id that is above the last log index. A session id is the index of the entry that opened the
      * session. The client may have guessed the id, in order to use a session that another user will soon open. But a newer leader may also
-     * have opened the session for this client, and a rejection would end that valid session. So the id is rejected only after a wait,
-     * during which an outdated leader would step down.
+     * have opened the session for this client, and a rejection would end that valid session. So this node waits before it rejects the id.
+     * If there is a newer leader, this node steps down during the wait.
      */
     private boolean isGuess(final long sessionId) {
         final long nowNs = clock.nanoTime();

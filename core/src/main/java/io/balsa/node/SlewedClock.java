@@ -12,8 +12,8 @@ final class SlewedClock {
     private long timeMs;
     private long machineMs;
     /**
-     * This clock's time when it started to run slower. The next field has the machine's time at that moment. While this clock runs at
-     * normal speed, both fields have the current time.
+     * This clock's time when it started to run slower. {@code machineStartMs} is the machine's time at that moment. While this clock runs
+     * at normal speed, both fields have the current time.
      */
     private long startMs;
 

@@ -31,7 +31,7 @@ final class StrandedReads {
     /**
      * Handles a tick.
      *
-     * @param lastIndex last index of the log; reads that wait for entries up to this index are still answered
+     * @param lastIndex last index of the log; if the log has had no room for an append, reads that wait for a higher index are rejected
      */
     void tick(final long lastIndex) {
         final long count = counters.get(NetworkCounter.APPENDS_WITHOUT_ROOM);

@@ -28,7 +28,7 @@ final class ZoneRule {
     private final Raft raft;
     private final IntPredicate isConnected;
 
-    /** Number of open requests to lift the rule. */
+    /** Number of unfinished requests to turn the zone rule off. The rule stays suspended while this is above 0. */
     private int liftCount;
     /** Term in which the leader may commit its first entry although only one zone stores it, 0 for none. */
     private long startingTerm;
@@ -76,7 +76,7 @@ final class ZoneRule {
         return IntStream.of(raft.membership().members());
     }
 
-    /** Returns 0 for a node that has no zone, is not a member, or is not connected. */
+    /** Returns the zone of a node. Returns 0 if the node has no zone, is not a member, or is not connected. */
     private int zoneOf(final int memberId) {
         final int slot = raft.membership().slotOf(memberId);
         return slot >= 0 && isRunning(memberId) ? raft.status().zoneAt(slot) : 0;
@@ -87,15 +87,15 @@ final class ZoneRule {
     }
 
     /**
-     * Suspends the rule, and returns the change that lifts it. If the rule is already off, returns a no-op change, which older releases can
-     * read.
+     * Suspends the zone rule on this leader, and returns the membership change that turns it off for the cluster. If the rule is already
+     * off, returns a no-op change, which older releases can read.
      */
     MembershipChange suspend() {
         ignoreZones();
         return raft.membership().needsTwoZones() ? MembershipChange.twoZones(false) : VoterAdmission.NOTHING;
     }
 
-    /** Suspends the rule until this leader has committed an entry of its term. */
+    /** Lets entries commit regardless of zones, until this leader has committed an entry of its term. */
     void suspendForFirstCommit() {
         startingTerm = raft.term();
         ignoreZones();
@@ -121,8 +121,8 @@ final class ZoneRule {
     }
 
     /**
-     * Wraps the future of a request to lift the rule. When the returned future completes, the suspension of the rule ends. After that,
-     * {@code done} completes.
+     * Wraps the future of a request to lift the rule. When the returned future completes, this request no longer suspends the rule. Only
+     * then does {@code done} complete, with the same result.
      */
     CompletableFuture<Membership> resumeBefore(final CompletableFuture<Membership> done) {
         liftCount++;

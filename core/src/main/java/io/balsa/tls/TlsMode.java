@@ -1,6 +1,6 @@
 package io.balsa.tls;
 
-/** Which connections a node or a client opens and accepts. */
+/** Whether a node or a client uses TLS for the connections that it opens and accepts. */
 public enum TlsMode {
     /** Only plain connections. */
     OFF,

@@ -52,8 +52,8 @@ final class AllRecords {
                 KvRecords.decode(store.query(read.toQuery(), ReadMode.LOCAL).join());
         revision = revision == 0 ? part.revision() : revision;
         hasMore = part.isCut() || part.hasMore();
-        // Read the rest of a long value, but no further records. If not even one key fits into a response, KvPagedRead
-        // reports an error.
+        // If the response has only the start of a long value, read the rest of that value, but no further records.
+        // KvPagedRead reports an error if not even one key fits into a response.
         final boolean isCut = part.isCut() && part.records().isEmpty();
         final KvRecords first = new KvRecords(revision, 0, false, isCut, part.records());
         for (final KvRecord found : store.readAll(new KvPagedRead(read, first, revision), ReadMode.LOCAL)

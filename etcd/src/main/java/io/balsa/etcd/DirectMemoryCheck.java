@@ -17,7 +17,7 @@ import org.agrona.BufferUtil;
  * <p>Threading: stateless.
  */
 final class DirectMemoryCheck {
-    /** Memory for the buffers of Netty, for a snapshot, and for the first keys. */
+    /** Direct memory for Netty's buffers, for a snapshot, and for the first keys that clients store. */
     private static final int FIXED_BYTES = 16 << 20;
     /**
      * Number of buffers that must each hold a command of maximum length. In a cluster of five nodes, five gateways connect to the leader,
@@ -41,18 +41,19 @@ final class DirectMemoryCheck {
         try {
             access = new NodeStoreAccess(node);
         } catch (final OutOfMemoryError e) {
-            // Java also throws this error if it cannot create a thread.
+            // Check the free memory: Java also throws this error if it cannot create a thread.
             throw StateMemory.freeBytes() < neededBytes
                     ? tooLittle(neededBytes, e)
                     : new IllegalStateException(e.getMessage(), e);
         }
         try {
-            // The node may be loading a snapshot. The store then grows, and the free memory shrinks. Read the size of
-            // the store last, so that memory it has just taken is counted.
+            // The node may be loading a snapshot. The store then grows, and the free memory shrinks. Read the free
+            // memory first and the store's size second, so that memory which the store takes in between is not missed.
             final long freeBytes = StateMemory.freeBytes();
             final long missingBytes = neededBytes - store.reservedBytes();
             if (missingBytes > Math.max(0, freeBytes)) {
-                // Unused buffers keep their memory until they are collected. An allocation makes the JVM collect them.
+                // Unused buffers may still hold the missing memory. Try to allocate it: this makes the JVM collect
+                // those buffers.
                 BufferUtil.free(ByteBuffer.allocateDirect((int) Math.min(Integer.MAX_VALUE, missingBytes)));
             }
             return access;
@@ -64,8 +65,8 @@ final class DirectMemoryCheck {
 
     private static RuntimeException tooLittle(final long neededBytes, final OutOfMemoryError cause) {
         final long limitBytes = StateMemory.limitBytes();
-        // Recommend twice the minimum in the message, to leave memory for the gateway's client of the store, and for
-        // data.
+        // Recommend twice the minimum in the message, because the stored data and the gateway's internal client also
+        // need direct memory.
         final long advisedMiB = 2 * (limitBytes + neededBytes) / MIB;
         return new IllegalArgumentException(
                 "too little direct memory for clients of etcd: limitBytes=" + limitBytes + ", neededFreeBytes="

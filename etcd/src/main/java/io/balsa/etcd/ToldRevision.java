@@ -9,9 +9,9 @@ import java.util.function.LongSupplier;
 /**
  * The newest revision that this node has reported to a client.
  *
- * <p>The answer to a write comes from the leader. So a follower may forward it to the client before the follower has applied the write. In
- * etcd, a member applies the write before it answers. So clients of etcd expect that a later serializable read shows their write. They also
- * expect that a new watch does not report that write.
+ * <p>A follower may not have applied a write yet when it forwards the leader's answer to the client. In etcd, a member applies the write
+ * before it answers. So clients of etcd expect that a later serializable read shows their write. They also expect that a new watch does
+ * not report that write.
  *
  * <p>Threading: any thread.
  */
@@ -39,7 +39,10 @@ final class ToldRevision {
         }
     }
 
-    /** Completes when this node has applied the revision, or at the latest one second after the revision was reported. */
+    /**
+     * Returns a future that completes when this node has applied the newest reported revision. It completes at the latest one second
+     * after that revision was reported to a client.
+     */
     CompletableFuture<Void> applied() {
         final CompletableFuture<Void> done = new CompletableFuture<>();
         await(told.get(), toldNs + PATIENCE_NS, done);

@@ -61,7 +61,7 @@ final class TxnChecks {
         for (final Compare compare : transaction.compare()) {
             checkKey(compare.key());
         }
-        // The operations of this transaction count against the limit of each nested transaction.
+        // A nested transaction gets a lower limit: the limit of this transaction minus its count of operations.
         transaction.success().forEach(operation -> checkOperation(operation, maxOperations - count));
         transaction.failure().forEach(operation -> checkOperation(operation, maxOperations - count));
     }
@@ -89,8 +89,8 @@ final class TxnChecks {
         for (final RequestOp operation : operations) {
             final DeleteRangeRequest delete = operation.requestDeleteRange();
             if (delete != null) {
-                // As in etcd, a range without an upper bound is not checked. etcd encodes the end of such a range as
-                // one zero byte, so the range counts as empty here.
+                // As in etcd, a delete without an upper bound never conflicts with a put. The end of its range is
+                // encoded as one zero byte, so the range counts as empty here.
                 changes.deleted.add(
                         delete.rangeEnd().length == 0
                                 ? KvRange.key(delete.key())

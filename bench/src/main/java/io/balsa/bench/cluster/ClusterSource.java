@@ -12,7 +12,7 @@ import java.util.List;
  */
 public record ClusterSource(ClusterForm form, List<String> addresses) {
     /**
-     * Returns a cluster that the run starts itself.
+     * Returns the source for a cluster that the benchmark starts itself.
      *
      * @param word the value that selects PROCESSES or IN_PROCESS in the settings
      */

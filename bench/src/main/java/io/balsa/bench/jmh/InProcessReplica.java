@@ -35,7 +35,8 @@ final class InProcessReplica implements RaftOutput {
     private long readyReadId;
 
     /**
-     * Creates the environment of the core with this id. Both arrays are indexed by id - 1, and the caller fills them.
+     * Creates the replica that handles the output of the Raft core of node {@code nodeId}. Both arrays are indexed by id - 1, and the
+     * caller fills them.
      *
      * @param checked whether the leader adds a checksum to each entry and the others check it; if false, all members only copy the bytes
      */

@@ -34,7 +34,7 @@ public class QuorumBenchmark {
     private Membership joint;
     private int next;
 
-    /** Generates random positions from a fixed seed. */
+    /** Generates a random last stored index for each voter, from a fixed seed. */
     @Setup
     public void draw() {
         final Random random = new Random(voters);

@@ -3,8 +3,7 @@ package io.balsa.bench.probe;
 /**
  * The time of a typical durable command on this machine, if the software itself took no time. This time is a round trip from the client to
  * the leader, plus the second fastest of three syncs. The second fastest sync decides the time, because a commit waits for
- * two disks out of three. A follower's sync starts half a round trip later than the leader's, and its result needs another
- * half round trip to reach the leader.
+ * two disks out of three. For a follower's sync, a round trip between leader and follower is added.
  *
  * <p>This time is called the limit. It is computed from medians, and from round trips between threads that sleep until a message arrives.
  * So the limit is a typical time, and not a strict lower bound. A single command can be faster if its syncs were faster than the median, or

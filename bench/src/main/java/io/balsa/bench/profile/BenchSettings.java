@@ -74,7 +74,7 @@ public final class BenchSettings {
         return BenchSetting.parseCounts(text(setting));
     }
 
-    /** Returns lists of texts, by name. */
+    /** Parses a setting that contains several named lists, and returns the lists by name. */
     public Map<String, List<String>> lists(final BenchSetting setting) {
         return BenchSetting.parseLists(text(setting));
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records when each command is sent and answered. This class forwards the commands to another {@code CommandPort}.
  *
- * <p>Threading: see {@link CommandPort}. Other threads may read the times after the load.
+ * <p>Threading: see {@link CommandPort}. Other threads may read the times after the load has ended.
  */
 public final class CommitTimes implements CommandPort, CommandPort.AnswerHandler {
     private static final int FIRST_CAPACITY = 1 << 16;

@@ -33,7 +33,7 @@ final class ClusterArena implements Arena, AutoCloseable {
     /** Estimated seconds to start three processes, elect a leader and kill them. */
     static final double OVERHEAD_SECONDS = 4;
 
-    /** Share of an open loop's commands that must be answered before the loop ends. */
+    /** Minimum share of an open loop's commands that must have an answer when the loop ends. */
     private static final double REQUIRED_SHARE = 0.9;
 
     private static final double TAIL = 99.9;
@@ -147,10 +147,10 @@ final class ClusterArena implements Arena, AutoCloseable {
     }
 
     /**
-     * Checks the result of a load, and accepts an open loop that almost reached its rate. A normal run requires that 99% of the commands
-     * are answered before the end of the loop. But in a trial of a few seconds, a single stall at the end delays more than 1% of the
-     * commands. Accepting such a trial is safe: all commands are still answered, and their latencies include the delay, because they count
-     * from the intended time of sending.
+     * Checks the result of a load phase. An open loop passes even if it slightly missed its rate. A normal benchmark run requires that
+     * 99% of the commands are answered before the end of the loop. But in a trial of a few seconds, a single stall at the end delays more
+     * than 1% of the commands. Accepting such a trial is safe: all commands are still answered, and their latencies include the delay,
+     * because they count from the intended time of sending.
      */
     private static void check(final LoadSpec spec, final LoadResult result) {
         final String failure = result.failure(0);

@@ -21,7 +21,7 @@ import org.apache.commons.statistics.descriptive.Median;
  * @param outcome REGRESSED, IMPROVED or EQUIVALENT
  */
 public record AllocationChange(String key, double bytesA, double bytesB, Outcome outcome) {
-    /** Minimum difference in bytes per operation that is reported. A smaller difference may come from the profilers. */
+    /** Minimum difference in bytes per operation that is reported. A smaller difference may be caused by the profilers' own allocations. */
     private static final double LEAST_BYTES = 0.5;
 
     private static final double LEAST_SHARE = 0.02;

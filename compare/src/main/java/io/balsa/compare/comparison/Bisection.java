@@ -29,7 +29,7 @@ public final class Bisection {
         this.question = question;
     }
 
-    /** Compares a commit with the good one. */
+    /** Compares a commit with the commit that is known to be good. */
     @FunctionalInterface
     public interface Question {
         /**

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param size {@code ln(new time / old time)}; 0 if the times are unchanged and the only regression is that threads now sleep
  */
 public record Slowdown(String key, double size) {
-    /** Returns the slowdown that is largest in relation to its margin; empty if there is none. */
+    /** Returns the regression with the highest ratio of slowdown to margin; empty if there is no regression. */
     public static Optional<Slowdown> clearest(final List<Verdict> verdicts) {
         return verdicts.stream()
                 .filter(verdict -> verdict.outcome() == Outcome.REGRESSED)

@@ -26,9 +26,9 @@ public record ForkPlan(
         int iterationMs) {
     /** What is measured. */
     public enum Mode {
-        /** The mean time per operation of each iteration. */
+        /** Measures the mean time per operation in each iteration. */
         AVERAGE("avgt"),
-        /** Also the times of single operations, for percentiles. */
+        /** Measures the mean time, and also the times of single operations, for percentiles. */
         SAMPLE("sample");
 
         private final String jmhName;
@@ -84,8 +84,8 @@ public record ForkPlan(
     }
 
     /**
-     * Returns one plan per {@link #key}, because an arm must not run the same benchmark twice in a block. If two plans have the same key,
-     * the plan that also times single operations is kept.
+     * Returns one plan per {@link #key}, because a build must not run the same benchmark twice in one block of forks. If two plans have
+     * the same key, the plan that also times single operations is kept.
      */
     public static List<ForkPlan> distinct(final List<ForkPlan> plans) {
         final Map<String, ForkPlan> byKey = new LinkedHashMap<>();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes the class path of a module that has JMH benchmarks, in its code or its tests. The goal {@code compare} runs this goal automatically. */
 @Mojo(name = "classpath", requiresDependencyResolution = ResolutionScope.TEST, threadSafe = true)
 public final class ClassPathMojo extends AbstractMojo {
-    /** Property with the path of the file. */
+    /** Name of the property that holds the path of the output file. */
     static final String FILE = "versus.classpath";
 
     private static final Object ONE_WRITER = new Object();

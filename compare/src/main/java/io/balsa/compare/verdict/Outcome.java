@@ -1,6 +1,6 @@
 package io.balsa.compare.verdict;
 
-/** The outcome for a benchmark. {@link Question} contains the rule. */
+/** The result of comparing builds A and B in one benchmark. {@link Question} describes how the result is decided. */
 public enum Outcome {
     /** B is certainly slower than A, and the estimated slowdown is larger than the margin. */
     REGRESSED,
@@ -10,7 +10,10 @@ public enum Outcome {
     EQUIVALENT,
     /** The result is not certain yet. More forks may help. */
     INCONCLUSIVE,
-    /** The forks are not usable for a verdict. Running more forks in the same way would not help. */
+    /**
+     * The forks give no verdict, for example because the effect changed during the measurement. Running more forks in the same way
+     * would not help.
+     */
     UNSTABLE;
 
     /** Returns whether this outcome is a change in either direction: REGRESSED or IMPROVED. */

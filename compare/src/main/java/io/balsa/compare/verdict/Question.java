@@ -5,8 +5,8 @@ package io.balsa.compare.verdict;
  *
  * <p>A comparison can be continued with more forks, and is then judged again. Each judgement is called a <em>look</em>. Each look can give a
  * wrong answer. So each look has half the error rate of the previous look: the first uses 95% intervals, the second 97.5%, the third 98.75%.
- * The true effect can lie outside the interval on either side, but only one of these sides makes the answer wrong. For a 95% interval, the
- * true effect lies on that side in 2.5% of comparisons. So the total error rate is 2.5% + 1.25% + ..., which stays below 5%.
+ * An answer relies on only one end of the interval, and is wrong only if the true effect is beyond that end. For a 95% interval, this
+ * happens in 2.5% of comparisons. So the total error rate is 2.5% + 1.25% + ..., which stays below 5%.
  *
  * @param margin the slowdown that the user accepts, as the natural logarithm of a ratio, above 0
  * @param look number of the look at the same comparison, from 1
@@ -15,13 +15,13 @@ public record Question(double margin, int look) {
     /** Probability that the first look (judgement of a comparison) reports a change although the code is identical. */
     static final double ALPHA = 0.05;
 
-    /** Confidence of the intervals at the first look. */
+    /** Confidence level of the intervals when a comparison is judged for the first time. */
     public static final double CONFIDENCE = 1 - ALPHA;
 
     /** The question with the default margin of 5%. */
     public static final Question DEFAULT = ofPercent(5);
 
-    /** Maximum number of times that a comparison is judged. At this look, the error rate is already practically 0. */
+    /** Maximum number of looks (times that a comparison is judged). The error rate allowed for the last look is practically 0. */
     private static final int LAST_LOOK = 30;
 
     /** Checks the values. */
@@ -53,7 +53,7 @@ public record Question(double margin, int look) {
         return new Question(other, look);
     }
 
-    /** Returns the probability of a false alarm at this look. */
+    /** Returns the probability that this look reports a change although the code is identical. */
     public double alpha() {
         return Math.scalb(ALPHA, 1 - look);
     }

@@ -9,7 +9,7 @@ final class RecordSection implements SnapshotSection {
     private final boolean isPlain;
     private boolean isStarted;
 
-    /** @param isPlain whether to omit the revisions */
+    /** @param isPlain whether to write the records without their revision numbers */
     RecordSection(final FrozenTree tree, final boolean isPlain) {
         cursor = tree.newCursor();
         this.isPlain = isPlain;

@@ -12,7 +12,7 @@ interface SnapshotSection {
     /** Moves to the next item. The first call moves to the first item. Returns false if there is none. */
     boolean next();
 
-    /** Returns the length of the current head in bytes, at most 5000. */
+    /** Returns the length of the current item's head in bytes, at most 5000. */
     int headLength();
 
     void putHead(MutableDirectBuffer target, int offset);

@@ -49,7 +49,8 @@ final class ArchiveRestore {
     }
 
     /**
-     * Writes the backup, passes it to an action, and deletes it. If neither a time nor an index is given, the backup has the newest state.
+     * Builds a temporary backup from the archive, passes its path to the action, and then deletes the backup. If neither a time nor an
+     * index is given, the backup has the newest state.
      *
      * @param place folder of the new cluster; the backup is written next to it
      */
@@ -87,8 +88,8 @@ final class ArchiveRestore {
     }
 
     /**
-     * Prints a note if the state may contain writes from after the chosen time. The log does not record a time for each write. A user may
-     * want to undo a wrong write that happened directly after the chosen time. The restored state may still contain that write.
+     * Prints a note if the state may contain writes from after the chosen time. This can happen because the log does not record a time
+     * for each write. It matters if the user wants to undo a wrong write that came directly after that time.
      */
     private void noteLaterWrites(final ReplayedState state, final Instant time) {
         final Instant latest = Instant.ofEpochMilli(state.timeMs() + stepMs());

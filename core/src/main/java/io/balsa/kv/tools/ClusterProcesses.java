@@ -108,7 +108,8 @@ public final class ClusterProcesses extends ClusterFolder {
     /**
      * Finds the cluster in a folder, whether it is running or not.
      *
-     * @throws ClusterException when its description cannot be read, or the folder contains a node of a cluster that is elsewhere
+     * @throws ClusterException when the cluster's description cannot be read, or the folder holds only a node that has joined another
+     *     cluster
      */
     public static Optional<ClusterProcesses> find(final Path folder) {
         return in(folder).map(ClusterFolder::whole);
@@ -376,8 +377,8 @@ public final class ClusterProcesses extends ClusterFolder {
         settings.setProperty("members", membersText());
         settings.setProperty("first.members", firstMembers);
         settings.setProperty("data.dir", NodeConfig.settingOf(node.dataDirectory()));
-        // This call only checks the settings. Defaults are not written to the file, so that an older release can also
-        // read the file.
+        // Check the settings, but discard the result. It includes defaults, which an older release might not be able to
+        // read.
         NodeConfig.fromProperties(settings);
         if (!node.isWitness()) {
             settings.putAll(ClusterEtcd.ofNode(

@@ -21,7 +21,7 @@ final class ClusterStart {
     private final Path folder;
     private final Duration timeout;
     private final PrintStream out;
-    /** True from the start of the first node until this program has reported whether the cluster has started. */
+    /** True while this program starts the nodes, until it has reported success or failure. */
     private volatile boolean isStarting;
 
     ClusterStart(final Path folder, final Duration timeout, final PrintStream out) {
@@ -77,7 +77,7 @@ final class ClusterStart {
         }
     }
 
-    /** Ctrl-C ends only this program, and not the nodes. */
+    /** Warns the user if Ctrl-C interrupts the start, because the nodes keep running. */
     private void onExit() {
         if (isStarting) {
             System.err.println("cluster start: interrupted, but the nodes keep running: dir=" + folder

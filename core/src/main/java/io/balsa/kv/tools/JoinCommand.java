@@ -152,8 +152,8 @@ final class JoinCommand implements Callable<Integer> {
     }
 
     /**
-     * Checks as much as possible before the cluster is changed. Otherwise, a mistake would leave the cluster with a learner that never
-     * runs.
+     * Creates the new node. Checks as much as possible before the node is added to the cluster. Otherwise, a mistake would leave the
+     * cluster with a learner that never runs.
      */
     private JoinedNode create() {
         if (ClusterProcesses.find(folder.get()).isPresent()) {
@@ -259,8 +259,8 @@ final class JoinCommand implements Callable<Integer> {
             return given;
         }
         final String host = given != null ? given : ownHost(seed);
-        // Search for free ports above the ports of the members on this machine. Otherwise, the ports of a stopped
-        // member would seem free.
+        // Start the search above the ports of all members on this machine. Otherwise, the new node could take the ports
+        // of a stopped member.
         final int firstPort = seed.otherMembers().stream()
                 .filter(member -> member.startsWith(host + ":"))
                 .mapToInt(member -> Integer.parseInt(member.substring(member.lastIndexOf(':') + 1)) + 1)
@@ -270,9 +270,8 @@ final class JoinCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the address of this machine. The address that the user gave for the cluster may be a tunnel or a port on this machine. So
-     * this method prefers the local address from which this machine reaches another member. That member's address is valid in the whole
-     * cluster.
+     * Returns the address of this machine. The address that the user gave for the cluster may be a tunnel or a local port, which says
+     * nothing about how members reach this machine. So this method prefers the local address of the route to another member.
      */
     private static String ownHost(final Seed seed) {
         final String other = seed.otherMembers().stream().findFirst().orElse(seed.address());
@@ -337,8 +336,8 @@ final class JoinCommand implements Callable<Integer> {
     }
 
     /**
-     * Checks that the advertised address leads to the address on which the node listens. This command will wait for the node at the
-     * advertised address.
+     * Checks that the advertised address leads to the address on which the node listens. The check is needed because this command later
+     * connects to the node at the advertised address.
      */
     private static void requireReachable(final Member advertised, final Member bound) {
         try {

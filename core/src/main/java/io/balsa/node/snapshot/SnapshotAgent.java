@@ -99,8 +99,8 @@ public final class SnapshotAgent implements Agent {
         } catch (final Exception e) {
             end(underWay, null, e);
         } catch (final OutOfMemoryError | StackOverflowError e) {
-            // The state is unchanged, so fail only this snapshot, and do not stop the node. Otherwise all nodes could
-            // stop, because the others may get the same error when they write their snapshots.
+            // The state is unchanged, so fail only this snapshot, and do not stop the node. Stopping could take down
+            // the whole cluster, because every node may get this error when it writes a snapshot.
             end(underWay, null, new IllegalStateException("too little memory to write the snapshot: cause=" + e, e));
         }
         return 1;

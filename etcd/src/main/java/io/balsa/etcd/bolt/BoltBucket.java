@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Writes the entries of a bucket. The caller must add the entries in key order.
+ * Writes the entries of a bucket (a sorted map) in etcd's database file. The caller must add the entries in key order.
  *
  * <p>Threading: one thread. Ownership: arrays must not change before the bucket is finished.
  */
@@ -29,7 +29,7 @@ public final class BoltBucket {
     /** A child page, with its first key. */
     private record Child(byte[] firstKey, long page) {}
 
-    /** @param onFinished receives the number of the root page */
+    /** @param onFinished receives the number of the bucket's root page */
     BoltBucket(final BoltFile file, final LongConsumer onFinished) {
         this.file = file;
         this.onFinished = onFinished;

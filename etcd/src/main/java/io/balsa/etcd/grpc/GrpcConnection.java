@@ -55,8 +55,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
     private static final int FIELD_OVERHEAD_BYTES = 32;
 
     /**
-     * A client is disconnected if more than this many bytes wait for it to read them. Only control frames, such as answers to pings, can
-     * reach this limit, because the answers of calls are held back until the client reads.
+     * A client is disconnected if it leaves more than this many bytes unread. Only control frames, such as answers to pings, can reach
+     * this limit, because the answers of calls are held back until the client reads.
      */
     private static final int MAX_UNREAD_BYTES = 4 << 20;
 
@@ -97,8 +97,8 @@ final class GrpcConnection extends ByteToMessageDecoder {
 
     /**
      * Requests a sweep, which checks the streams for stalled calls. Does nothing if an earlier sweep has not run yet. While the
-     * connection's thread is blocked, no stream can make progress. If several sweeps queued up meanwhile, they would treat the calls of
-     * healthy clients as stalled.
+     * connection's thread is blocked, no stream can make progress. If several sweeps queued up meanwhile, they would run directly after
+     * each other and treat the calls of healthy clients as stalled.
      */
     void requestSweep() {
         if (isSweepRequested.compareAndSet(false, true)) {

@@ -39,7 +39,7 @@ public final class ElectionReport {
     }
 
     /**
-     * Writes all three files.
+     * Writes the JSON, Markdown and HTML files.
      *
      * @param directory directory for the files; created if missing
      * @return the page

@@ -87,7 +87,8 @@ record Points(List<Point> screen, List<Point> candidates) {
             if (figures != null && trial.phase() == Phase.SCREEN) {
                 screen.add(point(trial.candidate(), List.of(trial)));
             } else if (figures != null) {
-                // The confirmation also runs the unchanged profile under a second name. Both names share one point.
+                // The confirmation also runs the unchanged profile under a second name. Show the trials of both names
+                // as one point.
                 final String name = trial.changes().isEmpty() ? tuning.from() : trial.candidate();
                 byCandidate.computeIfAbsent(name, key -> new ArrayList<>()).add(trial);
             }

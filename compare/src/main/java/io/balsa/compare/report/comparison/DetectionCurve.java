@@ -30,7 +30,7 @@ public final class DetectionCurve {
     private static final int TOP = 56;
     private static final int BOTTOM = 52;
 
-    /** A line of the drawing. The position of its label is a slowdown in percent (x) and a share (y). */
+    /** A curve of the drawing. Its label is placed at x = {@code labelPercent} (slowdown) and y = {@code labelShare}. */
     private enum Line {
         SLOWER("slower", "#c0392b", 9, 0.92, Answers::slower),
         NOT_SLOWER("not slower", "#1e8e5a", 0.15, 0.72, Answers::notSlower),
@@ -59,7 +59,7 @@ public final class DetectionCurve {
     private DetectionCurve() {}
 
     /**
-     * Replays recordings with slowdowns from 0 to {@value #LARGEST_PERCENT} percent, and draws the answers.
+     * Adds slowdowns from 0 to {@value #LARGEST_PERCENT} percent to recorded forks, and draws how often each verdict occurs.
      *
      * @param recordings recordings of two identical arms
      * @param comparisons number of comparisons for each recording and slowdown
@@ -79,7 +79,7 @@ public final class DetectionCurve {
         return render(answers, Estimate.percent(question.margin()));
     }
 
-    /** Draws the shares of the answers for slowdowns of 0, 1, 2, ... percent. */
+    /** Draws the share of each verdict for slowdowns of 0, 1, 2, ... percent. */
     static String render(final List<Answers> answers, final double marginPercent) {
         final StringBuilder svg = new StringBuilder(String.format(
                 Locale.ROOT,

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An axis for effects in percent, with 0 in the middle. The scale is linear for small effects, and compressed for large effects. So one
- * axis can show both a percentile that doubled and a mean that changed by 1%.
+ * An axis for effects (measured changes) in percent, with 0 in the middle. The scale is linear for small effects, and compressed for
+ * large effects. So one axis can show both a percentile that doubled and a mean that changed by 1%.
  *
  * @param reach the largest effect on the axis, above 0
  */
