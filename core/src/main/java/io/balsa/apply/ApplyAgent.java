@@ -402,7 +402,7 @@ public final class ApplyAgent implements Agent {
         } catch (final Throwable e) {
             throw failed(
                     "the state machine failed in onBatchEnd: appliedIndex=" + index,
-                    "remove the cause and start it again",
+                    "fix the cause, and start the node again",
                     e);
         }
     }

@@ -18,11 +18,12 @@ final class FailedEntry {
                     + " continued. Remove the cause and start the node again; it continues with the same entry";
 
     private static final String NO_MEMORY =
-            "its state may be partly changed. Give it more memory and start it again; it continues with the same entry";
+            "its state may be partly changed. Give the node more memory and start it again;"
+                    + " it continues with the same entry";
 
     private static final String WRONG_ROLE = "it cannot run with this node id";
 
-    private static final String HALF_REPLACED = "its state is partly replaced. ";
+    private static final String HALF_REPLACED = "its state is only partly replaced by the snapshot. ";
 
     private FailedEntry() {}
 
@@ -38,8 +39,8 @@ final class FailedEntry {
     static String adviceOnSnapshot(final Throwable cause) {
         return HALF_REPLACED
                 + (cause instanceof OutOfMemoryError
-                        ? "Give it more memory and start it again; it loads the same snapshot"
-                        : "Start it again with an undamaged snapshot that the state machine can read");
+                        ? "Give the node more memory and start it again; it loads the same snapshot"
+                        : "Start the node again with an undamaged snapshot that the state machine can read");
     }
 
     /** Returns the exception that stops the node. */

@@ -99,8 +99,9 @@ final class HashPace {
             isReported = true;
             LOG.log(
                     Level.INFO,
-                    "this node does not compare its state with the other nodes, because stateHash would stop it for too"
-                            + " long: expectedMs=" + TimeUnit.NANOSECONDS.toMillis(expectedNs)
+                    "this node does not compare its state with the other nodes,"
+                            + " because stateHash would block the node for too long: expectedMs="
+                            + TimeUnit.NANOSECONDS.toMillis(expectedNs)
                             + ", state.compare.pause.ms=" + TimeUnit.NANOSECONDS.toMillis(limitNs)
                             + "; implement quickHash, or raise the setting");
         }

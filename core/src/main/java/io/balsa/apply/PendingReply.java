@@ -54,9 +54,9 @@ final class PendingReply {
     }
 
     /**
-     * Sends the reply of a command if this node {@link #isResponding responds}, or stores it if the ring is full. The response size limit
-     * that is stored in the log may allow a response that does not fit into this node's ring. The client is then told that the response is
-     * too large.
+     * Sends the reply of a command if this node {@link #isResponding responds}, or stores it if the ring is full. All nodes use the
+     * leader's limit for the length of a response. So a response may be too long for the ring of this node. The node then tells the client
+     * that the response is too large.
      */
     void command(final long session, final long commandSequence, final ResponseStatus result, final int replyLength) {
         if (!responding) {
@@ -116,8 +116,8 @@ final class PendingReply {
     static void requireFit(final int maxResponseLength, final EgressRing egress) {
         if (maxResponseLength > egress.maxResponseBytes()) {
             throw new IllegalArgumentException("maximum response does not fit into the egress ring: maxResponseLength="
-                    + maxResponseLength + ", ring takes=" + egress.maxResponseBytes()
-                    + "; increase the ring or decrease the maximum response");
+                    + maxResponseLength + ", limit of the ring=" + egress.maxResponseBytes()
+                    + "; raise egress.ring.bytes, or lower max.response.bytes");
         }
     }
 }

@@ -24,8 +24,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class ReadQueue {
     /** Reason for the rejection of a local query. */
     public static final String TOO_OLD =
-            "the state of this node may be older than the query allows: the node either cannot reach the leader, or is"
-                    + " loading a snapshot; ask another node, or accept older state";
+            "the state of this node may be older than the query allows: the node either cannot reach the"
+                    + " leader, or is loading a snapshot; ask another node, or allow an older state";
 
     private final UnsafeBuffer ring;
     private final int capacity;
@@ -55,11 +55,11 @@ public final class ReadQueue {
      */
     public ReadQueue(final int capacityBytes, final int maxQueryLength) {
         if (!BitUtil.isPowerOfTwo(capacityBytes) || capacityBytes < minCapacity(maxQueryLength)) {
-            throw new IllegalArgumentException(
-                    "read queue has no space for two queries of maximum length, or is not a power of two:"
-                            + " capacityBytes=" + capacityBytes + ", maxQueryLength=" + maxQueryLength
-                            + "; give it at least "
-                            + minCapacity(maxQueryLength) + " bytes");
+            throw new IllegalArgumentException("the capacity of the read queue must be a power of two,"
+                    + " and must hold two queries of maximum length: capacityBytes=" + capacityBytes
+                    + ", maxQueryLength=" + maxQueryLength
+                    + "; give it at least "
+                    + minCapacity(maxQueryLength) + " bytes");
         }
         ring = new UnsafeBuffer(BufferUtil.allocateDirectAligned(capacityBytes, BitUtil.CACHE_LINE_LENGTH));
         capacity = capacityBytes;

@@ -171,7 +171,7 @@ final class ReplyStore {
     private void addChunk() {
         if (chunks.length > Integer.MAX_VALUE >> CHUNK_SHIFT) {
             throw new IllegalStateException("no more space for replies: reservedBytes=" + reservedBytes()
-                    + "; decrease the window of sessions, their number, or the limit for stored replies");
+                    + "; lower session.window, session.max or session.reply.bytes");
         }
         final UnsafeBuffer[] more = Arrays.copyOf(chunks, chunks.length + 1);
         more[chunks.length] = new UnsafeBuffer(StateMemory.collected(CHUNK_LENGTH, BLOCK_LENGTH));

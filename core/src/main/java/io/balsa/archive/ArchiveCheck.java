@@ -126,17 +126,16 @@ public final class ArchiveCheck {
         for (int i = 1; i < spans.size(); i++) {
             problems.add("gap: the states between index " + spans.get(i - 1).lastIndex() + " and "
                     + spans.get(i).firstIndex()
-                    + " cannot be restored; for these times, use the archive of another node");
+                    + " cannot be restored; to restore one of them, use the archive of another node");
         }
         final long lastIndex = spans.isEmpty() ? 0 : spans.get(spans.size() - 1).lastIndex();
         if (highestIndex > lastIndex && spans.isEmpty()) {
-            problems.add(
-                    "nothing can be restored, because there is no snapshot before the entries; if the archive is new,"
-                            + " wait until the node has copied one");
+            problems.add("nothing can be restored, because there is no snapshot before the entries;"
+                    + " if the archive is new, wait until the node has copied a snapshot");
         } else if (highestIndex > lastIndex) {
             problems.add("gap: the states after index " + lastIndex
                     + " cannot be restored, although the archive once had entries up to " + highestIndex
-                    + "; for these times, use the archive of another node");
+                    + "; to restore one of them, use the archive of another node");
         }
         return new ArchiveReport(folder, owner, spans, problems, highestIndex, bytes);
     }

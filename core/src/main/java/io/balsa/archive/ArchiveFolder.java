@@ -177,7 +177,7 @@ final class ArchiveFolder implements AutoCloseable {
             // Do not start a copy that cannot fit: it would use up the space that entries and the archives of other
             // nodes need.
             throw new StorageException("no space for a snapshot: folder=" + path + ", needed bytes=" + snapshot.length()
-                    + ", free bytes=" + freeBytes + "; free space there, or lower archive.bytes");
+                    + ", free bytes=" + freeBytes + "; make room on that disk, or lower archive.bytes");
         }
         final Path copy = ArchiveNames.snapshot(path, snapshot.head().index());
         if (disk.exists(copy)) {

@@ -181,7 +181,8 @@ public final class Archiver implements AutoCloseable {
 
     private String describe(final Throwable cause) {
         if (cause instanceof DiskFullException || cause.getCause() instanceof DiskFullException) {
-            return "disk is full: archive.dir=" + config.directory() + "; free space there, or lower archive.bytes";
+            return "disk is full: archive.dir=" + config.directory()
+                    + "; make room on that disk, or lower archive.bytes";
         }
         if (cause instanceof DiskLockedException) {
             return "another process uses the archive: " + cause.getMessage() + "; set another archive.dir";

@@ -6,8 +6,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Records when a node applied the entries between this mark and the next one. The time comes from the clock of that node. Times are
- * milliseconds since 1970.
+ * A time interval in an archive file. During this interval, the node applied the entries that follow the mark, up to the next mark. The
+ * times come from the clock of that node, in milliseconds since 1970.
  *
  * <p>In a file, a mark is a frame whose type, term and index are 0. The payload contains the two times.
  *

@@ -162,7 +162,7 @@ public final class ArchiveBackup {
 
     private String choices() {
         return parts.isEmpty()
-                ? "it has no state yet, or all are damaged"
+                ? "the archive has no state yet, or all of its states are damaged"
                 : "choose from "
                         + parts.stream()
                                 .map(part -> part.span().toString())
@@ -244,10 +244,11 @@ public final class ArchiveBackup {
 
     private static void requireKnownOrder(final TimeMark mark, final long index, final long timeMs) {
         if (timeMs - mark.afterMs() > MOST_DOUBT_MS) {
-            throw new IllegalArgumentException("archiving was delayed at this time, so it is unknown"
-                    + " which entries were written before it: time=" + Instant.ofEpochMilli(timeMs)
+            throw new IllegalArgumentException("the archive was behind the log at the requested time,"
+                    + " so it does not show which entries were written before that time: time="
+                    + Instant.ofEpochMilli(timeMs)
                     + ", first uncertain index=" + index
-                    + "; name the folder of another node, or choose an index or a time from "
+                    + "; name the folder of another node, choose an index, or choose a time from "
                     + Instant.ofEpochMilli(mark.beforeMs()) + " on");
         }
     }

@@ -172,8 +172,9 @@ public final class OfflineBackup {
                     + ", found index=" + replay.appliedIndex() + "; stop the nodes, and try again");
         }
         if (lastMs != Long.MAX_VALUE && replay.timeMs() == 0) {
-            throw new IllegalArgumentException("nothing to back up: the log contains no write with an earlier time"
-                    + "; give a later time, or an index");
+            throw new IllegalArgumentException(
+                    "nothing to back up: the log contains no write from before the requested time;"
+                            + " give a later time, or an index");
         }
         if (replay.appliedIndex() == 0) {
             throw new IllegalArgumentException("nothing to back up: the log is empty, or lacks the snapshot before"

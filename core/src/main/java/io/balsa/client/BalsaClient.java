@@ -285,7 +285,8 @@ public final class BalsaClient implements AutoCloseable {
     private void checkMayBlock() {
         if (mustNotWait()) {
             throw new IllegalStateException(
-                    "blocking call on the thread of the client or of a local node; use the async method there");
+                    "a blocking call is not allowed on the thread of the client or of a local node;"
+                            + " use the async method there");
         }
     }
 

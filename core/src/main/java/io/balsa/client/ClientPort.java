@@ -16,7 +16,7 @@ public interface ClientPort extends AutoCloseable {
      * @throws UnsupportedOperationException if there is none, which is the default
      */
     default LocalPort localPort() {
-        throw new UnsupportedOperationException("this node has no port for clients of its own process: port="
+        throw new UnsupportedOperationException("this node has no port for clients that run in the same process: port="
                 + getClass().getName());
     }
 

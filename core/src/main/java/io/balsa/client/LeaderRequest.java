@@ -162,8 +162,8 @@ final class LeaderRequest<T> implements MemberConnection.Listener {
                 + ", problems=" + leader.problems() + ", last refusal=" + lastRefusal;
         if (inDoubt > 0) {
             return new IndeterminateOutcomeException("a request to the leader may or may not have taken effect: "
-                    + circumstances + "; check the members, and repeat it. A node of an older release"
-                    + " closes the connection if it does not know the request");
+                    + circumstances + "; check the members, and repeat the request."
+                    + " A node of an older release closes the connection if it does not know the request");
         }
         return new NoLeaderException("no leader accepted the request: " + circumstances
                 + "; check that a majority of the nodes is running and that the addresses are correct");

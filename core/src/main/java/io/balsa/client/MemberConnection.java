@@ -453,7 +453,7 @@ final class MemberConnection implements AutoCloseable {
         if (isPhaseOver()) {
             final long limitNs = search.connectTimeoutNs(config.connectTimeoutNs());
             search.onLate();
-            fail("no welcome within " + TimeUnit.NANOSECONDS.toMillis(limitNs) + " ms", nowNs);
+            fail("connection not established within " + TimeUnit.NANOSECONDS.toMillis(limitNs) + " ms", nowNs);
         }
     }
 

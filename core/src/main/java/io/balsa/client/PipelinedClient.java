@@ -281,13 +281,13 @@ public final class PipelinedClient implements AutoCloseable {
         if (isDiskFull()) {
             return "no session: the disk of the leader is full, the disks of a majority"
                     + " are full, or a required zone is unreachable: leader=" + leader.address() + ", " + timeout
-                    + "; free space there or check the zones";
+                    + "; make room on the full disks, or check the zones";
         }
         final boolean isIdle = leader.isUp() && commands.size() + queries.size() == 0;
         if (isIdle && !commands.isConnected()) {
             return "the leader has not opened a session in time: leader=" + leader.address() + ", " + timeout
-                    + "; check that a majority of the nodes can store entries, and that two zones are reachable"
-                    + " if commits need two, or raise the request timeout";
+                    + "; check that a majority of the nodes can store entries. If commits need two zones,"
+                    + " check that two are reachable. Otherwise raise the request timeout";
         }
         if (isIdle) {
             return "the leader was found too late: leader=" + leader.address() + ", " + timeout

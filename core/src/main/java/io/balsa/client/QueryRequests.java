@@ -304,7 +304,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     private static String reasonOf(final ResponseStatus status) {
-        return status == ResponseStatus.SHUTTING_DOWN ? "shuts down" : "cannot reach the leader";
+        return status == ResponseStatus.SHUTTING_DOWN ? "is shutting down" : "cannot reach the leader";
     }
 
     private boolean onReply(

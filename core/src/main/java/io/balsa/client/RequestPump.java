@@ -258,7 +258,8 @@ final class RequestPump implements Runnable, ReplyHandler {
         return new LeaderDiskFullException(
                 "command refused, it was not applied: the disk or the memory of the leader is full,"
                         + " the disks of a majority are full, or a required zone is unreachable: leader="
-                        + client.leaderAddress() + "; free space there or check the zones, and send it again");
+                        + client.leaderAddress()
+                        + "; free some disk space or memory, or check the zones. Then send the command again");
     }
 
     private RequestQueue queueOf(final Request request) {
@@ -370,8 +371,8 @@ final class RequestPump implements Runnable, ReplyHandler {
             if (client.isInDoubt(sequence)) {
                 request.fail(
                         ResponseStatus.OUTCOME_UNKNOWN,
-                        new IndeterminateOutcomeException(
-                                "client ended before the answer came; the command may or may not have been applied"));
+                        new IndeterminateOutcomeException("the client stopped before the answer arrived;"
+                                + " the command may or may not have been applied"));
             } else {
                 failUnsent(request, reason);
             }

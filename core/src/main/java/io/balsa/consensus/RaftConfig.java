@@ -87,7 +87,7 @@ public record RaftConfig(
         require(leaseDurationNs >= 0, "leaseDurationNs must be at least 0", leaseDurationNs);
         require(
                 leaseDurationNs == 0 || checkQuorum,
-                "leaseDurationNs needs checkQuorum: without it a voter does not keep the lease",
+                "leaseDurationNs needs checkQuorum: without it, a voter may elect another leader during the lease",
                 leaseDurationNs);
         require(firstReadId >= 1, "firstReadId must be at least 1", firstReadId);
     }

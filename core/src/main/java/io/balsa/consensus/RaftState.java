@@ -37,7 +37,7 @@ final class RaftState {
     void configure(final RaftConfig newConfig) {
         if (newConfig.nodeId() != nodeId()) {
             throw new IllegalArgumentException(
-                    "a node keeps its id: nodeId=" + newConfig.nodeId() + ", expected=" + nodeId());
+                    "the id of a node cannot change: nodeId=" + newConfig.nodeId() + ", expected=" + nodeId());
         }
         config = newConfig;
     }

@@ -44,9 +44,10 @@ public record RecoveredState(
     /** Checks the order of the indexes. */
     public RecoveredState {
         if (appliedIndex < terms.baseIndex() || appliedIndex > commitIndex || commitIndex > terms.lastIndex()) {
-            throw new IllegalArgumentException("indexes must rise from baseIndex to appliedIndex to commitIndex to"
-                    + " lastIndex: baseIndex=" + terms.baseIndex() + ", appliedIndex=" + appliedIndex
-                    + ", commitIndex=" + commitIndex + ", lastIndex=" + terms.lastIndex());
+            throw new IllegalArgumentException(
+                    "indexes must satisfy baseIndex <= appliedIndex <= commitIndex <= lastIndex: baseIndex="
+                            + terms.baseIndex() + ", appliedIndex=" + appliedIndex + ", commitIndex=" + commitIndex
+                            + ", lastIndex=" + terms.lastIndex());
         }
     }
 

@@ -55,7 +55,8 @@ public final class Damage {
         if (parent != null && parent.endsWith(LOG_DIRECTORY)) {
             return "nothing was changed; scripts/log repair "
                     + PathText.quoted(parent.resolve("..").normalize())
-                    + " removes the log from there on, and the node gets the removed entries from the other members";
+                    + " removes the damaged part of the log and the entries after it."
+                    + " The node then gets the removed entries from the other members";
         }
         return parent != null && parent.endsWith(SNAPSHOT_DIRECTORY)
                 ? "the node starts from another snapshot if that one is undamaged and the log continues after it;"

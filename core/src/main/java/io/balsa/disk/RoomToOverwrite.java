@@ -49,8 +49,8 @@ public final class RoomToOverwrite {
     public void requireBeside(final long newBytes) throws DiskFullException {
         final long mostBytes = mostNewBytes.getAsLong();
         if (newBytes > mostBytes) {
-            throw new DiskFullException("a new file would use the space of the next snapshot: possible=" + mostBytes
-                    + " bytes, needed=" + newBytes + " bytes");
+            throw new DiskFullException("a new file would use space that is reserved for the next snapshot: available="
+                    + mostBytes + " bytes, needed=" + newBytes + " bytes");
         }
         final long left = leftBytes();
         if (left - newBytes < leastBytes) {

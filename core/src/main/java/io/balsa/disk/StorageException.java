@@ -59,7 +59,7 @@ public final class StorageException extends RuntimeException {
     public static StorageException of(final String what, final Path path, final IOException e) {
         if (e instanceof DiskFullException) {
             return new StorageException(
-                    "disk is full: " + what + ", path=" + path + "; free space there and try again", e);
+                    "disk is full: " + what + ", path=" + path + "; make room on that disk, and try again", e);
         }
         if (e instanceof MappingRefusedException) {
             return new StorageException(

@@ -120,7 +120,7 @@ final class ConnectionBuffers {
         ranOut = true;
         LOGGER.log(
                 Level.WARNING,
-                "no memory for the buffers of more client connections, which are closed: reservedBytes="
+                "no memory for more client buffers, so connections that need one are closed: reservedBytes="
                         + reservedBytes() + ", cause=" + cause
                         + "; raise -XX:MaxDirectMemorySize, or lower connection.max or"
                         + " connection.buffer.bytes");

@@ -27,7 +27,7 @@ final class RefusalLog {
         }
         LOGGER.log(
                 Level.WARNING,
-                "client refused: " + text + " (" + suppressed + " refusals not logged since the last one)");
+                "client refused: " + text + " (" + suppressed + " more refusals since the previous log message)");
         loggedBefore = true;
         lastLoggedNs = nowNs;
         suppressed = 0;

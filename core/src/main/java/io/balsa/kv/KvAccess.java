@@ -115,7 +115,7 @@ final class KvAccess {
         final String user = token.length == 0 && isUser(certified) ? certified : tokens.userOf(token, nowMs);
         if (user == null) {
             throw new CommandRejectedException(
-                    "administration needs a user with the role " + KvRights.ROOT + "; log in, see --user");
+                    "administration needs a user with the role " + KvRights.ROOT + "; log in, for example with --user");
         }
         if (!rights.isRoot(user)) {
             throw new CommandRejectedException(

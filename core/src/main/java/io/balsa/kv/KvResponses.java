@@ -58,10 +58,11 @@ public final class KvResponses {
                         "the requested revision was compacted: oldest revision=" + revision
                                 + "; read the current state, or keep more history";
                     case FUTURE_REVISION -> "the requested revision does not exist yet: newest revision=" + revision;
-                    case NOT_FOUND -> "the key whose value or lease is to be kept does not exist; nothing was changed";
+                    case NOT_FOUND ->
+                        "the key does not exist, so the put cannot keep its value or its lease; nothing was changed";
                     case LEASE_NOT_FOUND -> "the lease does not exist, or has expired; nothing was changed";
                     case LEASE_EXISTS -> "a lease with this id exists already; nothing was changed";
-                    case USER_REQUIRED -> "the store needs a user: log in first";
+                    case USER_REQUIRED -> "the store requires a login: log in first";
                     case INVALID_TOKEN -> "the login is no longer valid: log in again";
                     case WRONG_PASSWORD -> "there is no such user, or the password is wrong";
                     case PERMISSION_DENIED -> "the user may not do this; nothing was changed";

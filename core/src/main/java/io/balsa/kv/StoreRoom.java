@@ -43,10 +43,10 @@ final class StoreRoom {
             missedBytes = neededBytes;
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "the store has no memory to grow: it rejects writes. Reads still work. Deletes work unless"
-                            + " their history needs too much memory. Compact the history, delete keys, or give every"
-                            + " node more memory (-XX:MaxDirectMemorySize, and enough RAM for it):"
-                            + " usedBytes="
+                    "the store has no memory to grow: it rejects writes. Reads still work."
+                            + " Deletes work unless there is too little memory to record them in the history."
+                            + " Compact the history, delete keys, or give every node more memory"
+                            + " (-XX:MaxDirectMemorySize, and enough RAM for it): usedBytes="
                             + store.usedBytes() + ", limitBytes="
                             + StateMemory.limitBytes());
             // Direct buffers that are no longer referenced count as used memory until they are garbage collected. A

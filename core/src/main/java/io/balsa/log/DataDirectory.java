@@ -308,8 +308,8 @@ public final class DataDirectory implements AutoCloseable {
             }
             final IdentityFile stored = IdentityFile.read(disk, dataDirectory);
             if (!stored.complete()) {
-                throw new StorageException("data directory was never completed and holds nothing yet: path="
-                        + dataDirectory + "; start the node, which completes it");
+                throw new StorageException("data directory is not fully initialized, and holds no data yet: path="
+                        + dataDirectory + "; start the node to initialize it");
             }
             return stored.identity();
         } catch (final IOException e) {

@@ -90,8 +90,8 @@ public final class TermStamps {
                 Level.WARNING,
                 "a term had two leaders, so this node removes the entries of the other leader: node="
                         + status.config().nodeId() + ", fromIndex=" + fromIndex + ", lastIndex=" + log.lastIndex()
-                        + ", leaderId=" + leaderId + "; a disk was replaced by an old copy: see Lost entries in"
-                        + " docs/guarantees.md");
+                        + ", leaderId=" + leaderId + "; a disk was replaced by an old copy:"
+                        + " see the section 'Lost entries' in docs/guarantees.md");
         log.truncateSuffix(fromIndex);
         return fromIndex;
     }
@@ -129,8 +129,8 @@ public final class TermStamps {
             LOGGER.log(
                     Level.WARNING,
                     damage.finding() + "; node " + status.config().nodeId()
-                            + " continues until it needs this entry or restarts: see Damage and lost disks in"
-                            + " docs/failures.md");
+                            + " continues until it needs this entry or restarts:"
+                            + " see the section 'Damage and lost disks' in docs/failures.md");
         }
     }
 }

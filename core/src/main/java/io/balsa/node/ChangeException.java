@@ -69,8 +69,8 @@ public final class ChangeException extends RuntimeException {
     static ChangeException tooOld(final String what, final int nodeId, final int tooOldId) {
         return new ChangeException(
                 head(what, nodeId, Refusal.TOO_OLD) + ", tooOldId="
-                        + tooOldId + "; start that node with the release that the others run, and without"
-                        + " max.command.version, then add it",
+                        + tooOldId + "; start that node with the release that the others run,"
+                        + " and without the setting max.command.version. Then add it",
                 Refusal.TOO_OLD);
     }
 

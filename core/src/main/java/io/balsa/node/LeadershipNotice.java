@@ -71,10 +71,11 @@ final class LeadershipNotice {
      */
     void add(final LeadershipListener listener) {
         if (leaseNs(config) <= (config.get(NodeSetting.HEARTBEAT_TICKS) + INEXACT_TICKS) * tickNs) {
-            throw new IllegalStateException("a leader could never be sure that it is still the leader: election.ticks="
-                    + config.get(NodeSetting.ELECTION_TICKS) + ", heartbeat.ticks="
-                    + config.get(NodeSetting.HEARTBEAT_TICKS)
-                    + "; set election.ticks to several times heartbeat.ticks");
+            throw new IllegalStateException(
+                    "with these settings, the lease of a leader is too short for a leadership listener: election.ticks="
+                            + config.get(NodeSetting.ELECTION_TICKS) + ", heartbeat.ticks="
+                            + config.get(NodeSetting.HEARTBEAT_TICKS)
+                            + "; set election.ticks to several times heartbeat.ticks");
         }
         listeners.add(new Told(listener));
     }

@@ -106,10 +106,11 @@ final class ListenAddress {
             warn(
                     config,
                     port,
-                    "members on other machines cannot reach this node, because its address in"
-                            + " the members list is a local address on every machine: host=" + host
-                            + "; write an address that they can reach, the same on every"
-                            + " node. To listen on a different address, set bind");
+                    "members on other machines cannot reach this node,"
+                            + " because its address in the members list means 'this machine' on every machine: host="
+                            + host
+                            + "; write an address that they can reach, and use it in the members list of"
+                            + " every node. To listen on a different address, set bind");
         }
     }
 

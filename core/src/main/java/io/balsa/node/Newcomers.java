@@ -66,8 +66,9 @@ final class Newcomers {
                     + member.nodeId() + "; start that member with this release, and without peer.version");
         }
         if (member.isWildcard()) {
-            throw new IllegalArgumentException("a new node could not connect to a member: member=" + member
-                    + "; start that member with the settings advertise and bind");
+            throw new IllegalArgumentException(
+                    "a new node would not be able to connect to the wildcard address of a member: member=" + member
+                            + "; start that member with the settings advertise and bind");
         }
     }
 

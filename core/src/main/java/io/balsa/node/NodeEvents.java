@@ -80,8 +80,8 @@ final class NodeEvents {
                 membership,
                 disconnected,
                 disconnected.isEmpty()
-                        ? "if the others have a leader, they removed this node while it was not running: stop it, or"
-                                + " add it again"
+                        ? "if the other nodes have a leader, this node was removed from the cluster while it"
+                                + " was not running: stop it, or add it again"
                         : "a majority of the voters must be running: start the others, or check the members list and"
                                 + " the network"
                                 + (membership.witnessMask() == 0
@@ -145,8 +145,9 @@ final class NodeEvents {
     static void entriesLost(final int nodeId, final long lastIndex, final long index) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} lacks entries that it once acknowledged: lastIndex={1}, acknowledged={2}; its disk was"
-                        + " replaced by an older state, or has lost data. The node does not vote until it has them again."
+                "node {0} lacks entries that it once acknowledged: lastIndex={1}, acknowledged={2};"
+                        + " its disk was replaced by an older copy, or has lost data."
+                        + " The node does not vote until it has these entries again."
                         + " To get them, the node and the leader need version 2 of the peer protocol or newer",
                 nodeId,
                 lastIndex,
@@ -174,7 +175,8 @@ final class NodeEvents {
     static void caughtUp(final int nodeId, final long index) {
         log(
                 System.Logger.Level.INFO,
-                "node {0} has recovered all entries that it had acknowledged, and may vote again: index={1}",
+                "node {0} has recovered all entries that it had acknowledged,"
+                        + " and is allowed to vote again: index={1}",
                 nodeId,
                 index);
     }
@@ -182,8 +184,8 @@ final class NodeEvents {
     static void diskFull(final int nodeId, final String reason) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} cannot create the next log segment, so it rejects writes but answers queries; free disk space,"
-                        + " or fix the error named in the reason; reason={1}",
+                "node {0} cannot create the next log segment, so it rejects writes but answers queries;"
+                        + " make room on the disk, or fix the error named in the reason; reason={1}",
                 nodeId,
                 reason);
     }
@@ -220,8 +222,9 @@ final class NodeEvents {
     static void archiveBehind(final int nodeId, final Path directory, final long seconds) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} continues, but its archive is behind: archive.dir={1}, seconds={2}; check whether that disk"
-                        + " is slow or hangs, unless the node itself is still catching up",
+                "node {0} continues, but its archive is behind: archive.dir={1}, seconds={2};"
+                        + " this is normal while the node catches up."
+                        + " Otherwise check whether the disk of the archive is slow or hangs",
                 nodeId,
                 directory,
                 seconds);
@@ -234,9 +237,9 @@ final class NodeEvents {
     static void archiveGap(final int nodeId, final long firstIndex, final long lastIndex) {
         log(
                 System.Logger.Level.WARNING,
-                "node {0} no longer had the entries that its archive lacks, so the archive continues with a snapshot:"
-                        + " gap={1}..{2}; only the archive of another node can restore the state"
-                        + " at a point in time within this gap",
+                "node {0} no longer had the entries that its archive lacks,"
+                        + " so the archive continues with a snapshot: gap={1}..{2};"
+                        + " to restore a state from within this gap, use the archive of another node",
                 nodeId,
                 firstIndex,
                 lastIndex);

@@ -78,9 +78,9 @@ final class NodeMetrics {
         gauge("balsa_applied_index", "Index of the last entry applied to the state machine.", status::appliedIndex);
         gauge(
                 "balsa_state_age_seconds",
-                "Time since the state of this node last contained everything"
-                        + " that was committed. A few milliseconds are"
-                        + " normal. It grows while the node catches up, and while it knows no leader.",
+                "Time since this node was last up to date, with all committed entries applied."
+                        + " A few milliseconds are normal."
+                        + " It grows while the node catches up, and while it knows no leader.",
                 () -> status.stateAgeNs() / NS_PER_SECOND);
         gauge(
                 "balsa_state_differs",
@@ -121,7 +121,7 @@ final class NodeMetrics {
     private void addStorage(final NodeStatus status, final LogSyncAgent sync, final LongSupplier freeDiskBytes) {
         times(
                 "balsa_sync_seconds",
-                "Time of one sync of the log to the disk. Each write waits for the syncs of a majority.",
+                "Duration of one sync of the log to the disk. Each write waits for the syncs of a majority.",
                 sync.syncTimes());
         gauge("balsa_log_bytes", "Size of all log files on the disk.", () -> status.logUsage()
                 .fileBytes());
@@ -147,7 +147,8 @@ final class NodeMetrics {
     private void addArchive(final NodeArchive archive) {
         gauge(
                 "balsa_archive_failed",
-                "1 while the node cannot write to archive.dir. The event log says why. The node works without it.",
+                "1 while the node cannot write to archive.dir. The event log says why."
+                        + " The node keeps working without the archive.",
                 () -> archive.hasFailed() ? 1 : 0);
         gauge(
                 "balsa_archive_lag_seconds",
@@ -186,7 +187,7 @@ final class NodeMetrics {
                 () -> peers.get(NetworkCounter.CONNECTIONS_OPENED) - peers.get(NetworkCounter.CONNECTIONS_LOST));
         counter(
                 "balsa_peer_connections_lost_total",
-                "Connections to other members that ended, for any reason.",
+                "How often a connection to another member has ended, for any reason.",
                 () -> peers.get(NetworkCounter.CONNECTIONS_LOST));
         counter(
                 "balsa_peer_sent_bytes_total",
@@ -219,8 +220,8 @@ final class NodeMetrics {
         counter("balsa_gc_total", "Garbage collections in the process.", status::gcCount);
         counter(
                 "balsa_allocated_bytes_total",
-                "Memory on the Java heap that the threads of this node have allocated. It hardly grows in normal"
-                        + " operation.",
+                "Memory on the Java heap that the threads of this node have allocated."
+                        + " It grows very little in normal operation.",
                 status::allocatedBytes);
     }
 

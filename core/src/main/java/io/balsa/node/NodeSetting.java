@@ -34,19 +34,21 @@ public enum NodeSetting {
      * Buffer for entries that are not written yet. It must have space for two commands of maximum length. It should have space for all
      * entries that arrive during a sync.
      */
-    APPEND_BUFFER_BYTES("append.buffer.bytes", 4 << 20, 64 << 10, 256 << 20, "bytes of entries not yet written"),
+    APPEND_BUFFER_BYTES(
+            "append.buffer.bytes", 4 << 20, 64 << 10, 256 << 20, "bytes in the buffer for unwritten entries"),
     /** Maximum length of a command or query. */
-    MAX_COMMAND_BYTES("max.command.bytes", 64 << 10, 16, EntryFrame.MAX_COMMAND_LENGTH, "bytes in a command or query"),
+    MAX_COMMAND_BYTES(
+            "max.command.bytes", 64 << 10, 16, EntryFrame.MAX_COMMAND_LENGTH, "maximum bytes in a command or query"),
     /**
      * Maximum length of a response. For responses to commands, all nodes use the leader's value, see the package {@code io.balsa.apply}.
      */
-    MAX_RESPONSE_BYTES("max.response.bytes", 64 << 10, 16, 8 << 20, "bytes in a response"),
+    MAX_RESPONSE_BYTES("max.response.bytes", 64 << 10, 16, 8 << 20, "maximum bytes in a response"),
     /** Size of the buffer for requests: a power of two, and at least 16 times the maximum length of a command. */
     INGRESS_RING_BYTES("ingress.ring.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes in the buffer for incoming requests"),
     /** Size of the buffer for responses: a power of two, and at least 16 times the maximum length of a response. */
     EGRESS_RING_BYTES("egress.ring.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes in the buffer for outgoing responses"),
     /** Buffer for queries that wait to be executed. */
-    READ_QUEUE_BYTES("read.queue.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes of queries that wait to be executed"),
+    READ_QUEUE_BYTES("read.queue.bytes", 4 << 20, 64 << 10, 1 << 30, "bytes in the buffer for waiting queries"),
     /** Maximum number of requests taken from the ingress ring per duty cycle. */
     INGRESS_BATCH("ingress.batch", 1024, 1, 1 << 20, "requests taken per duty cycle"),
     /** Maximum number of entries applied per duty cycle. */
@@ -54,12 +56,12 @@ public enum NodeSetting {
     /** Maximum number of unanswered commands per client session. */
     SESSION_WINDOW("session.window", 1024, 1, 1 << 16, "unanswered commands per client session"),
     /** Maximum number of client sessions. If there are more, the least recently used one is evicted. */
-    MAX_SESSIONS("session.max", 1024, 1, 1 << 20, "client sessions"),
+    MAX_SESSIONS("session.max", 1024, 1, 1 << 20, "maximum number of client sessions"),
     /**
      * Memory for stored replies that clients have not acknowledged. If these replies need more memory, the least recently used session is
      * evicted.
      */
-    SESSION_REPLY_BYTES("session.reply.bytes", 256 << 20, 64 << 10, 1L << 40, "bytes of stored replies"),
+    SESSION_REPLY_BYTES("session.reply.bytes", 256 << 20, 64 << 10, 1L << 40, "maximum bytes of stored replies"),
     /**
      * Time in microseconds that an idle thread spins before it sleeps. Spinning avoids wake-ups, but uses a core per thread. If this time
      * is at least the length of a tick, the duty cycle never sleeps.
@@ -68,7 +70,7 @@ public enum NodeSetting {
     /** Maximum number of log syncs at the same time, in {@link ThreadingMode#SHARED}. */
     SYNC_THREADS("sync.threads", 1, 1, LogSyncAgent.MOST_THREADS, "threads that sync the log"),
     /** Maximum number of client connections. */
-    MAX_CONNECTIONS("connection.max", 256, 1, 65_000, "client connections"),
+    MAX_CONNECTIONS("connection.max", 256, 1, 65_000, "maximum number of client connections"),
     /** Size of one buffer of a client connection. Answers that the client has not read yet can fill several buffers. */
     CONNECTION_BUFFER_BYTES("connection.buffer.bytes", 256 << 10, 4 << 10, 64 << 20, "bytes per client buffer"),
     /** The node closes a connection on which no data has arrived for this time. Idle clients send pings at shorter intervals. */
@@ -78,17 +80,18 @@ public enum NodeSetting {
      * {@link #MAX_COMMAND_BYTES} if that is larger.
      */
     APPEND_MAX_BYTES(
-            "append.max.bytes", 256 << 10, 4 << 10, PeerMessage.MAX_APPEND_BYTES, "bytes in an append message"),
+            "append.max.bytes", 256 << 10, 4 << 10, PeerMessage.MAX_APPEND_BYTES, "maximum bytes in an append message"),
     /** Maximum number of entries in an append message. */
-    APPEND_MAX_ENTRIES("append.max.entries", 4096, 1, 1 << 20, "entries in an append message"),
+    APPEND_MAX_ENTRIES("append.max.entries", 4096, 1, 1 << 20, "maximum entries in an append message"),
     /** Maximum number of unacknowledged append messages per follower. */
     INFLIGHT_MAX("inflight.max", 256, 1, 1 << 16, "unacknowledged append messages per follower"),
     /** Maximum number of proposed entries that are not committed yet. */
-    UNCOMMITTED_MAX("uncommitted.max", 1 << 18, 1, 1 << 30, "entries not yet committed"),
+    UNCOMMITTED_MAX("uncommitted.max", 1 << 18, 1, 1 << 30, "maximum number of uncommitted entries"),
     /** 1: followers learn about a commit immediately. 0: they learn about it with the next append or heartbeat. */
     EAGER_COMMIT("commit.eager", 0, 0, 1, "1 to send a new commit index immediately"),
     /** 1: a leader applies committed entries before they are durable on its own disk (dissertation, 10.2.1). */
-    APPLY_BEFORE_PERSIST("apply.before.persist", 1, 0, 1, "1 to let a leader apply before its own sync"),
+    APPLY_BEFORE_PERSIST(
+            "apply.before.persist", 1, 0, 1, "1 to let a leader apply committed entries before it has synced them"),
     /** Number of applied entries between two snapshots. 0: the node takes no snapshots and keeps the whole log. */
     SNAPSHOT_ENTRIES("snapshot.entries", 1_000_000, 0, Long.MAX_VALUE / 2, "entries applied between snapshots"),
     /**
@@ -117,7 +120,7 @@ public enum NodeSetting {
      * snapshot is damaged, the node starts from the previous one. Keeping an older snapshot also lets an interrupted transfer of that
      * snapshot continue. With the value 1, the log is shorter, but a node with a damaged snapshot must be replaced.
      */
-    SNAPSHOT_RETAINED("snapshot.retained", 2, 1, 1_000, "snapshots to keep, with the log after the oldest one"),
+    SNAPSHOT_RETAINED("snapshot.retained", 2, 1, 1_000, "snapshots to keep; the log after the oldest one is kept, too"),
     /** Length of the parts in which snapshots are checked, requested and sent. */
     SNAPSHOT_CHUNK_BYTES("snapshot.chunk.bytes", 128 << 10, 4 << 10, 256 << 10, "bytes per chunk of a snapshot"),
     /** Maximum speed for writing snapshots, in bytes per second. The limit leaves disk bandwidth for the log. */
@@ -188,7 +191,7 @@ public enum NodeSetting {
     /** Size of the receive buffer for each peer. The buffer grows if a single message is longer. */
     PEER_RECEIVE_BYTES("peer.receive.bytes", 1 << 20, 64 << 10, 1 << 30, "bytes of a peer's receive buffer"),
     /** 0: the node logs a warning at its start if other machines can connect to it without TLS. 1: no warning. */
-    NETWORK_TRUSTED("network.trusted", 0, 0, 1, "1 if everyone who can reach the ports may have full access"),
+    NETWORK_TRUSTED("network.trusted", 0, 0, 1, "1 for no warning about connections without TLS"),
     /** HTTP port for metrics and health checks, 0 for none. This port uses the same network address as the client port. */
     MONITORING_PORT("monitoring.port", 0, 0, 65_535, "port for Prometheus and health checks, 0 for none"),
     /**

@@ -181,7 +181,8 @@ public final class NodeStatus {
 
     /** Returns the memory and disk space that the log uses. The settings limit both. */
     public LogUsage logUsage() {
-        return Objects.requireNonNull(log, "a node that was launched has a log").usage();
+        return Objects.requireNonNull(log, "the node has no log, because it was not launched")
+                .usage();
     }
 
     /** Returns the time since the start of the node in milliseconds. */

@@ -142,7 +142,8 @@ public final class TlsConfig {
     private static Path file(final Properties properties, final String key) {
         final String value = properties.getProperty(key, "").trim();
         if (value.isEmpty()) {
-            throw new IllegalArgumentException("setting missing: " + key + "; tls.mode needs a PEM file here");
+            throw new IllegalArgumentException(
+                    "setting missing: " + key + "; with this tls.mode, the setting must name a PEM file");
         }
         return PathText.parse(value);
     }

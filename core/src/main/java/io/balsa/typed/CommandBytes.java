@@ -79,9 +79,9 @@ final class CommandBytes {
             LOG.log(
                     Level.WARNING,
                     "a command could not be read, and was rejected: index=" + index
-                            + "; if other nodes run a newer build"
-                            + " that can read the command, Codecs.needing lacks a version for it. The state of this node"
-                            + " then differs from theirs: replace its data",
+                            + "; if other nodes run a newer build that can read the command,"
+                            + " then Codecs.needing does not declare a version for this command. The state of"
+                            + " this node then differs from theirs: replace the data of this node",
                     cause);
         }
     }

@@ -31,7 +31,8 @@ final class SavedState implements StateSnapshot {
         if (tookMs > LONG_MS) {
             LOG.log(
                     Level.WARNING,
-                    "the service took long to save its state, and the node did nothing else meanwhile: ms=" + tookMs
+                    "the service needed a long time to save its state, and blocked the node during that time: ms="
+                            + tookMs
                             + ", bytes=" + bytes.length + "; implement StateMachine.beginSnapshot for a state of this"
                             + " size");
         }

@@ -332,7 +332,7 @@ class SnapshotAgentTest {
 
         assertThatThrownBy(() -> loaded.restore(store))
                 .isInstanceOf(ApplyException.class)
-                .hasMessageContaining("Give it more memory and start it again");
+                .hasMessageContaining("Give the node more memory and start it again");
     }
 
     @Test

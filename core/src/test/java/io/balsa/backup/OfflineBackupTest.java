@@ -158,7 +158,7 @@ class OfflineBackupTest {
 
         assertThatThrownBy(() -> backUp(1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("no write with an earlier time");
+                .hasMessageContaining("no write from before the requested time");
         assertThat(folder.resolve("backup")).doesNotExist();
     }
 

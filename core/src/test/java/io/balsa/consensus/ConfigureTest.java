@@ -17,7 +17,7 @@ class ConfigureTest {
 
         assertThatThrownBy(() -> node.raft().configure(RaftConfig.builder(2).build()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("a node keeps its id: nodeId=2, expected=1");
+                .hasMessage("the id of a node cannot change: nodeId=2, expected=1");
     }
 
     /** As long as the node hears a leader, it draws no new timeout. The current one must still be within the new limits. */

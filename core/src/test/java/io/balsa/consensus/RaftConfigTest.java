@@ -73,7 +73,7 @@ class RaftConfigTest {
                                 s -> s.leaseDurationNs(-1),
                                 s -> s.leaseDurationNs(0)),
                         relation(
-                                "leaseDurationNs needs checkQuorum: without it a voter does not keep the lease:"
+                                "leaseDurationNs needs checkQuorum: without it, a voter may elect another leader during the lease:"
                                         + " found=1",
                                 s -> s.checkQuorum(false).leaseDurationNs(1),
                                 s -> s.checkQuorum(true).leaseDurationNs(1)),

@@ -36,7 +36,7 @@ class RecoveredStateTest {
             assertThatThrownBy(() -> new RecoveredState(THREE, 3, 0, terms, commitIndex, appliedIndex))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageStartingWith(
-                            "indexes must rise from baseIndex to appliedIndex to commitIndex to lastIndex")
+                            "indexes must satisfy baseIndex <= appliedIndex <= commitIndex <= lastIndex")
                     .hasMessageEndingWith("baseIndex=4, appliedIndex=" + appliedIndex + ", commitIndex=" + commitIndex
                             + ", lastIndex=7");
         }

@@ -186,7 +186,7 @@ class DataDirectoryTest {
     void shouldReportThatTheDiskIsFullWhenThereIsNoRoomForANewNode(final int roomBytes) {
         disk.leaveRoom(roomBytes);
 
-        assertThat(messageOf(() -> open(disk, ROOT))).contains("disk is full", "free space", "/data/node-1");
+        assertThat(messageOf(() -> open(disk, ROOT))).contains("disk is full", "make room", "/data/node-1");
 
         disk.leaveRoom(1 << 20);
         open(disk, ROOT).close();

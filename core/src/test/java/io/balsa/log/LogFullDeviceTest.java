@@ -50,7 +50,7 @@ class LogFullDeviceTest {
                     log.prepare();
                 }
             });
-            assertThat(message).contains("disk is full", mount.toString(), "free space");
+            assertThat(message).contains("disk is full", mount.toString(), "make room");
             held = log.lastIndex();
             assertThat(LogFixture.read(log)).as("still readable").hasSize((int) held);
             log.force();

@@ -421,7 +421,7 @@ class SegmentedLogTest {
             log.force();
 
             assertThat(messageOf(() -> append(log, 5, 1, 1000)))
-                    .contains("disk is full", DIRECTORY.toString(), CONFIG.segmentBytes() + " bytes", "free space");
+                    .contains("disk is full", DIRECTORY.toString(), CONFIG.segmentBytes() + " bytes", "make room");
             assertThat(read(log)).hasSize(11);
 
             disk.leaveRoom(1 << 20);

@@ -40,7 +40,7 @@ class MissingLeaderTest {
     void shouldSuggestThatItWasRemovedWhenAllOtherVotersAreConnected() {
         tick(new MissingLeader(1, PATIENCE_TICKS, id -> true), raft(1), 3 * PATIENCE_TICKS);
 
-        assertThat(events.linesWith("they removed this node")).hasSize(1);
+        assertThat(events.linesWith("this node was removed from the cluster")).hasSize(1);
     }
 
     /** Programs search the log for such texts. */

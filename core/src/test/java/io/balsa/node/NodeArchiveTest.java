@@ -126,7 +126,7 @@ class NodeArchiveTest {
 
         assertThatThrownBy(() -> open().atTime(() -> new NumberLog(10), unknown))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("archiving was delayed at this time");
+                .hasMessageContaining("the archive was behind the log at the requested time");
     }
 
     private LocalCluster start() {

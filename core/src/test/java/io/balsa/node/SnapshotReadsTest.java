@@ -55,7 +55,7 @@ class SnapshotReadsTest {
             node.readSnapshot(snapshot(node), 0, TIMEOUT);
             assertThatThrownBy(() -> node.readSnapshot(index, 0, TIMEOUT))
                     .isInstanceOf(ClientException.class)
-                    .hasMessageContaining("does not keep this snapshot, or not any more: index=" + index);
+                    .hasMessageContaining("does not have this snapshot, or has deleted it: index=" + index);
         }
     }
 

@@ -120,7 +120,8 @@ public final class Membership {
     /**
      * Returns a copy of this membership in which exactly these nodes are witnesses.
      *
-     * @param witnesses voters or outgoing voters; at most half of the voters in each half
+     * @param witnesses ids of voters or outgoing voters. At most half of the voters may be witnesses. In a joint membership, the same
+     *     limit applies to the outgoing voters
      * @throws IllegalArgumentException if these nodes cannot be witnesses
      */
     public Membership withWitnesses(final int... witnesses) {
@@ -345,7 +346,7 @@ public final class Membership {
 
     private void check() {
         require(members.length <= MAX_MEMBERS, "too many members: count=" + members.length + ", max=" + MAX_MEMBERS);
-        require(voters.length > 0 || !isJoint(), "a joint membership needs voters in both halves");
+        require(voters.length > 0 || !isJoint(), "a joint membership needs both incoming and outgoing voters");
         require(isJoint() || !autoLeave, "autoLeave requires a joint membership");
         for (final int id : learners) {
             require(!isVoter(id), "a learner cannot be a voter: nodeId=" + id);

@@ -94,7 +94,7 @@ final class ArchiveRestore {
     private void noteLaterWrites(final ReplayedState state, final Instant time) {
         final Instant latest = Instant.ofEpochMilli(state.timeMs() + stepMs());
         if (state.timeIndex() > 0 && state.timeIndex() < state.lastIndex() && latest.isAfter(time)) {
-            err.println("note: the entries after " + state.timeIndex() + " came between "
+            err.println("note: the entries after " + state.timeIndex() + " were written between "
                     + Instant.ofEpochMilli(state.timeMs()) + " and " + latest
                     + ", so some may be later than --at; to leave them all out, use --at-index " + state.timeIndex());
         }

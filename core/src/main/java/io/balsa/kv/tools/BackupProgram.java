@@ -50,8 +50,8 @@ import picocli.CommandLine.Spec;
 public final class BackupProgram {
     private static final int DEFAULT_FIRST_PORT = 7500;
     private static final long ANY_CLUSTER = 0;
-    private static final String SOURCE =
-            "The backup, or an archive: the archive.dir of nodes, or the folder of one node in it.";
+    private static final String SOURCE = "A backup file or an archive."
+            + " For an archive, name the archive.dir, or the folder of one node inside it.";
 
     private final InputStream in;
     private final PrintStream out;
@@ -161,8 +161,8 @@ public final class BackupProgram {
                             paramLabel = "INDEX",
                             defaultValue = "" + Long.MAX_VALUE,
                             showDefaultValue = CommandLine.Help.Visibility.NEVER,
-                            description =
-                                    "Leave out log entries after this index. scripts/log dump shows them; default: all.")
+                            description = "Leave out log entries after this index; default: keep all."
+                                    + " To see the indexes, run scripts/log dump.")
                     final long lastIndex,
             @Option(
                             names = "--limit",
@@ -223,8 +223,8 @@ public final class BackupProgram {
     }
 
     @Command(
-            description = "Create a new cluster from a backup, or from a moment in an archive. Start it with: cluster"
-                    + " start --dir DIR. To run a node on another machine, copy DIR/node-I/data there.")
+            description = "Create a new cluster from a backup, or from a point in time in an archive. Start it with:"
+                    + " cluster start --dir DIR. To run a node on another machine, copy DIR/node-I/data there.")
     int restore(
             @Parameters(paramLabel = "FILE|ARCHIVE", description = SOURCE) final Path source,
             @Option(
@@ -251,8 +251,8 @@ public final class BackupProgram {
                             names = "--at",
                             paramLabel = "TIME",
                             converter = MomentOption.class,
-                            description =
-                                    "The moment in an archive. " + MomentOption.FORM + "; default: its newest state.")
+                            description = "The point in time to restore from an archive. " + MomentOption.FORM
+                                    + "; default: the newest state.")
                     final @Nullable Instant time,
             @Option(
                             names = "--at-index",
@@ -277,7 +277,7 @@ public final class BackupProgram {
         }
         final Path file = requireFile(source);
         if (time != null || index != null) {
-            throw new IllegalArgumentException("a backup has only one point in time: file=" + file
+            throw new IllegalArgumentException("a backup contains the state of only one point in time: file=" + file
                     + "; leave out --at and --at-index, or name the archive.dir of a node");
         }
         return restore(file, target, clusterId, size);

@@ -87,19 +87,20 @@ public final class ClusterProgram {
             @Parameters(
                             arity = "0..1",
                             paramLabel = "N",
-                            description = "Number of nodes, 1 to 9; default: 3, or as many as the cluster had.")
+                            description = "Number of nodes, 1 to 9; default: 3. An existing cluster keeps its size.")
                     final @Nullable Integer size,
             @Option(
                             names = "--base-port",
                             paramLabel = "PORT",
                             description = "First port to try; default: "
                                     + ClusterStart.DEFAULT_FIRST_PORT
-                                    + ", or the first one that the cluster had.")
+                                    + ". An existing cluster uses its earlier first port.")
                     final @Nullable Integer wantedPort,
             @Option(
                             names = "--profile",
                             paramLabel = "NAME",
-                            description = "Name of a folder in profiles/; default: the settings that the cluster had.")
+                            description = "Use the settings in profiles/NAME."
+                                    + " Without this option, an existing cluster keeps its settings.")
                     final @Nullable String profileName,
             @Option(
                             names = "--tls",
@@ -191,8 +192,8 @@ public final class ClusterProgram {
     }
 
     @Command(
-            description = "Add a node. It becomes a voter when it has caught up. After an interruption, run this"
-                    + " command again. To start a new node on another machine, use join there.")
+            description = "Add a node. It becomes a voter when it has caught up. After an interruption,"
+                    + " run this command again. To start a new node on another machine, run 'cluster join' there.")
     int add(
             @Parameters(
                             arity = "0..1",
@@ -228,7 +229,8 @@ public final class ClusterProgram {
         return CommandLine.ExitCode.OK;
     }
 
-    @Command(description = "Remove a node from the cluster. On this machine, also stop it. Its data is kept.")
+    @Command(
+            description = "Remove a node from the cluster. If it runs on this machine, also stop it. Its data is kept.")
     int remove(
             @Parameters(paramLabel = "I", description = "The node.") final int nodeId,
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
@@ -253,10 +255,12 @@ public final class ClusterProgram {
     }
 
     @Command(
-            description =
-                    "Require that each write is stored in two zones, or lift this rule while a zone is unreachable.")
+            description = "Require that each write is stored in two zones,"
+                    + " or turn this rule off ('lift') while a zone is unreachable.")
     int zones(
-            @Parameters(paramLabel = "require|lift", description = "For require, each node must have the setting zone.")
+            @Parameters(
+                            paramLabel = "require|lift",
+                            description = "Use 'require' only if each node has the setting 'zone'.")
                     final String verb,
             @Option(names = "--at", paramLabel = "ADDRESSES", description = ADDRESSES)
                     final @Nullable String addresses) {

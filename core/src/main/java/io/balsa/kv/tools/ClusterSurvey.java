@@ -136,7 +136,8 @@ final class ClusterSurvey {
     List<String> notesOnMissingAddresses() {
         return withoutAddress.stream()
                 .map(nodeId -> "Node " + nodeId
-                        + " is a member without an address, as after an interrupted join. Start it, or run: cluster remove "
+                        + " is a member without an address, for example because its join was interrupted."
+                        + " Start the node, or run: cluster remove "
                         + nodeId + " --at " + leaderAddress)
                 .toList();
     }

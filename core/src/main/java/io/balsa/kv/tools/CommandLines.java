@@ -200,7 +200,7 @@ final class CommandLines {
             return "; to choose a point in time, write --until or --until-index";
         }
         return command.findOption("--dir") == null
-                ? ", because it reads files: run it where they are"
+                ? ", because it reads files: run it on the machine that has the files"
                 : ", because it works only on this machine: start and stop other nodes on their own machines";
     }
 

@@ -39,8 +39,8 @@ record DataReport(DirectoryInspection directory, List<SnapshotReport> snapshots)
 
     /** Reads the directory of a stopped node, once. */
     static DataReport ofStopped(final Disk disk, final Path directory, final LongConsumer progress) {
-        // Read the log before the snapshots. The node publishes a snapshot before it removes the entries that the
-        // snapshot covers. So if entries were removed, the read of the snapshots finds one that covers them.
+        // Read the log before the snapshots. A running node stores a snapshot first, and then removes the entries
+        // that it covers. So for all entries that are missing in the log, the snapshot already exists.
         final StorageIdentity identity = DirectoryInspector.identityOf(disk, directory);
         final Supplier<List<SnapshotReport>> snapshots =
                 () -> SnapshotInspector.inspect(disk, directory, identity, progress);

@@ -16,9 +16,8 @@ import picocli.CommandLine.Option;
 /** {@code scripts/cluster history}: prints earlier values of keys, or sets how much history the store keeps. */
 @Command(
         name = "history",
-        description =
-                "Print the changes that the store remembers, oldest first; or set how much it remembers. A new store"
-                        + " remembers nothing.")
+        description = "Print the history of changes, oldest first;"
+                + " or set how much history the store keeps. A new store keeps none.")
 final class HistoryCommand implements Callable<Integer> {
     @Mixin
     private final StoreOption store;
@@ -37,7 +36,7 @@ final class HistoryCommand implements Callable<Integer> {
     @Option(
             names = "--keep",
             paramLabel = "BYTES",
-            description = "Keep this much history from now on: a number such as 64M, all, or none.")
+            description = "Keep this much history from now on: a size such as 64M, or 'all', or 'none'.")
     private @Nullable String keep;
 
     @Option(
@@ -70,7 +69,7 @@ final class HistoryCommand implements Callable<Integer> {
         final KvRange range = keys.range();
         final @Nullable HistoryLimits limits = limits();
         if (!keys.isAll() && (limits != null || oldest != null)) {
-            throw new IllegalArgumentException("the history is kept for all keys together: keys=" + range
+            throw new IllegalArgumentException("the history can only be limited for all keys together: keys=" + range
                     + "; use --keep and --forget-before without a prefix");
         }
         try (KvClient client = store.connect()) {
@@ -86,7 +85,8 @@ final class HistoryCommand implements Callable<Integer> {
                         .forEach(record -> RecordLine.print(out, "", record.key(), record.value()));
             } else if (limits == null && oldest == null) {
                 if (!client.state().limits().keepSomething()) {
-                    throw new ClusterException("the store keeps no history; start it with: cluster history --keep 64M");
+                    throw new ClusterException(
+                            "the store keeps no history; turn the history on with: cluster history --keep 64M");
                 }
                 client.changes(range, change -> WatchCommand.print(out, change));
             } else {

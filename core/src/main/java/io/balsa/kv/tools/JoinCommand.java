@@ -73,8 +73,8 @@ final class JoinCommand implements Callable<Integer> {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description =
-                    "Further settings of the new node, such as those for TLS. It may be the file of another member: its advertise, members, data.dir, witness and zone are ignored.")
+            description = "Further settings of the new node, such as those for TLS. You can use the file of"
+                    + " another member: the keys advertise, members, data.dir, witness and zone are ignored.")
     private @Nullable Path config;
 
     @Option(names = "--witness", description = ClusterProgram.WITNESS)
@@ -133,7 +133,7 @@ final class JoinCommand implements Callable<Integer> {
             if (!before.equals(value)
                     && !("advertise".equals(key) && before.matches(Pattern.quote(value) + ":\\d+:\\d+"))) {
                 throw new IllegalArgumentException(
-                        "the node in this folder has joined with other settings: " + key + "="
+                        "the node in this folder has already joined, with different settings: " + key + "="
                                 + before + ", given=" + value + "; change them in " + joined.settingsFile()
                                 + ", and run: cluster restart " + joined.nodeId());
             }
@@ -212,7 +212,7 @@ final class JoinCommand implements Callable<Integer> {
         }
         for (final String key : further.keySet()) {
             if (OTHERS_KEYS.contains(key)) {
-                throw new IllegalArgumentException("join chooses this setting itself: --set " + key
+                throw new IllegalArgumentException("the command 'join' chooses this setting itself: --set " + key
                         + "; use --node-id for the id, and --dir for the place of the data");
             }
         }

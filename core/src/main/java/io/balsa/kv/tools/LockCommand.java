@@ -20,9 +20,10 @@ import picocli.CommandLine.Parameters;
 /** {@code scripts/cluster lock}: holds a lock while a program runs. */
 @Command(
         name = "lock",
-        description =
-                "Acquire a lock, and run a program while holding it. The exit code is that of the program. The"
-                        + " variable BALSA_TOKEN is higher for each later holder, and BALSA_LOCK is the holder's key. If the lock is lost, or if this command is stopped, the program gets SIGTERM.")
+        description = "Acquire a lock, and run a program while holding it. The exit code is that of the program."
+                + " The program gets two environment variables: BALSA_TOKEN,"
+                + " a number that is higher for each later holder, and BALSA_LOCK, the holder's key."
+                + " If the lock is lost, or if this command is stopped, the program gets SIGTERM.")
 final class LockCommand implements Callable<Integer> {
     private static final long LOOK_MS = 50;
 
@@ -41,10 +42,13 @@ final class LockCommand implements Callable<Integer> {
             names = "--ttl",
             paramLabel = "SECONDS",
             defaultValue = "10",
-            description = "If this machine disappears, others get the lock after this time; default: 10.")
+            description = "If this machine fails, the lock is released after this time; default: 10.")
     private int ttlSeconds;
 
-    @Option(names = "--wait", paramLabel = "SECONDS", description = "Give up after this time; default: no limit.")
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "Longest time to wait for the lock; default: no limit.")
     private @Nullable Integer waitSeconds;
 
     @Option(names = "--holder", description = "Run no program. Print the token, the key and the value of the holder.")

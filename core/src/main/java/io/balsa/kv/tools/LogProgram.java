@@ -220,14 +220,14 @@ public final class LogProgram {
 
     private static String consequence(final LogRepair.Outcome outcome) {
         if (outcome.isComplete()) {
-            return "no entry that it may have acknowledged is missing";
+            return "it still has every entry that it may have acknowledged";
         }
         return "it gets the missing entries from the other nodes, and does not vote until it has "
                 + (outcome.mustCatchUpTo() == 0
                         ? "every entry that it had before, according to those nodes"
                         : "index " + outcome.mustCatchUpTo() + " again")
-                + "; if the nodes whose logs needed no repair are not a majority of all members, no leader can be"
-                + " elected: restore a backup";
+                + ". An election needs a majority of members whose logs needed no repair."
+                + " Without such a majority, restore a backup";
     }
 
     private DataReport read(final Path directory) {

@@ -92,7 +92,7 @@ final class LossList {
         lines.add("");
         lines.add("Entries that may be lost:");
         if (backup.lastIndex() > lastIndex) {
-            lines.add("  " + range(lastIndex, backup.lastIndex()) + ": left out on request");
+            lines.add("  " + range(lastIndex, backup.lastIndex()) + ": left out, as you requested");
         }
         if (backup.highestIndex() > backup.lastIndex()) {
             lines.add("  " + range(backup.lastIndex(), backup.highestIndex())
@@ -144,7 +144,7 @@ final class LossList {
                 session.user().isEmpty() ? "-" : KvText.name(session.user()),
                 Long.toString(session.lastSequence()),
                 leftOut.getOrDefault(sessionId, 0L).toString())));
-        add(lines, "Sessions that may have lost commands, besides any that only other nodes knew:", table);
+        add(lines, "Sessions that may have lost commands (sessions that only other nodes knew are not listed):", table);
     }
 
     private static void add(final List<String> lines, final String title, final TextTable table) {

@@ -17,13 +17,16 @@ final class RangeOption {
             description = "Prefix of the keys; default: all keys.")
     private String prefix = "";
 
-    @Option(names = "--exact", description = "Only the key that is equal to PREFIX.")
+    @Option(names = "--exact", description = "Select only the key that is equal to PREFIX.")
     private boolean isExact;
 
-    @Option(names = "--start", paramLabel = "KEY", description = "Instead of a prefix: the keys from this one on.")
+    @Option(
+            names = "--start",
+            paramLabel = "KEY",
+            description = "Instead of a prefix: select this key and all later keys.")
     private @Nullable String start;
 
-    @Option(names = "--end", paramLabel = "KEY", description = "Instead of a prefix: the keys before this one.")
+    @Option(names = "--end", paramLabel = "KEY", description = "Instead of a prefix: select the keys before this key.")
     private @Nullable String end;
 
     /** Returns true if the user has given only a prefix, or no selection of keys. */

@@ -7,8 +7,8 @@ import picocli.CommandLine;
 /** Converts the value of the option {@code --read}. */
 final class ReadModeOption implements CommandLine.ITypeConverter<ReadMode> {
     static final String DESCRIPTION =
-            "How new the answer must be: linearizable (default), lease, local, or a maximum age in ms. local needs no"
-                    + " leader.";
+            "How fresh the answer must be: linearizable (default), lease, local, or a maximum age in ms."
+                    + " The mode 'local' needs no leader.";
 
     @Override
     public ReadMode convert(final String value) {

@@ -37,7 +37,8 @@ final class ScanCommand implements Callable<Integer> {
             names = "--sort",
             paramLabel = "ORDER",
             defaultValue = "key",
-            description = "Sort by key (default), value, created, changed, or changes.")
+            description = "Sort by 'key' (default), 'value', 'created' or 'changed' (both are revisions),"
+                    + " or 'changes' (number of changes).")
     private String order = "key";
 
     @Option(names = "--reverse", description = "Sort in descending order.")

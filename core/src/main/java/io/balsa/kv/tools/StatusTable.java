@@ -144,7 +144,8 @@ final class StatusTable {
                 .filter(nodeId -> 2L * counts.getOrDefault(nodeId, 0) > replicas)
                 .toList();
         return wrong.isEmpty() || 2L * wrong.size() > replicas
-                ? "This does not show which nodes are wrong. If one was just replaced, wait for the next comparison."
+                ? "These numbers do not show which nodes are wrong."
+                        + " If a node was just replaced, wait for the next comparison."
                 : "Replace these nodes, because they differ from most others: nodes=" + wrong;
     }
 

@@ -39,7 +39,7 @@ final class TxnWords {
             }
             final KvCompare condition = condition(verb);
             if (condition != null && areConditionsOver) {
-                throw new IllegalArgumentException("a condition follows an operation or else: " + verb
+                throw new IllegalArgumentException("a condition follows an operation or the word 'else': " + verb
                         + "; write all conditions first, because they apply to the whole transaction");
             }
             areConditionsOver = condition == null;
@@ -47,7 +47,8 @@ final class TxnWords {
                 transaction.when(condition);
             } else if (verb.equals("else")) {
                 if (isElse) {
-                    throw new IllegalArgumentException("else is given twice; a transaction has only two branches");
+                    throw new IllegalArgumentException(
+                            "the word 'else' is given twice; a transaction has only two branches");
                 }
                 isElse = true;
             } else if (isElse) {
@@ -57,7 +58,7 @@ final class TxnWords {
             }
         }
         if (depth > 0) {
-            throw new IllegalArgumentException("a nested transaction is not closed; write end after its operations");
+            throw new IllegalArgumentException("a nested transaction is not closed; write 'end' after its operations");
         }
         return transaction;
     }

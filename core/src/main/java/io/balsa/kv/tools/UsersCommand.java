@@ -65,20 +65,26 @@ final class UsersCommand implements Callable<Integer> {
                     final char @Nullable [] password,
             @Option(
                             names = "--no-password",
-                            description = "The user cannot log in, and needs a certificate with this name.")
+                            description = "The user has no password, and needs a TLS certificate with the user's name.")
                     final boolean hasNoPassword,
-            @Option(names = "--role", paramLabel = "ROLE", description = "A role of the user; repeat it for more.")
+            @Option(
+                            names = "--role",
+                            paramLabel = "ROLE",
+                            description = "A role of the user; repeat the option for more roles.")
                     final @Nullable List<String> roles,
             @Option(names = "--no-roles", description = "Remove all roles from the user.") final boolean hasNoRoles) {
         if (name.isEmpty() || name.contains(":")) {
             throw new IllegalArgumentException("not a name for a user: \"" + name
-                    + "\"; use 1 character or more, and no colon, which ends the name in --user");
+                    + "\"; use 1 character or more, and no colon,"
+                    + " because --user NAME:PASSWORD uses it as the separator");
         }
         if (hasNoPassword == (password != null)) {
-            throw new IllegalArgumentException("which password? write either --password or --no-password");
+            throw new IllegalArgumentException(
+                    "exactly one password option is needed; write either --password or --no-password");
         }
         if (roles != null && hasNoRoles) {
-            throw new IllegalArgumentException("which roles? write --role or --no-roles, not both");
+            throw new IllegalArgumentException(
+                    "the role options contradict each other; write --role or --no-roles, not both");
         }
         return change(users -> {
             if (roles == null && !hasNoRoles) {
@@ -121,9 +127,15 @@ final class UsersCommand implements Callable<Integer> {
     @Command(description = "Create a role, or change what it permits. Without options, it permits nothing.")
     int role(
             @Parameters(paramLabel = "NAME") final String name,
-            @Option(names = "--read", paramLabel = "PREFIX", description = "Permit reading keys; repeat it for more.")
+            @Option(
+                            names = "--read",
+                            paramLabel = "PREFIX",
+                            description = "Permit reading the keys with this prefix. May be repeated.")
                     final @Nullable List<String> read,
-            @Option(names = "--write", paramLabel = "PREFIX", description = "Permit reading and writing keys.")
+            @Option(
+                            names = "--write",
+                            paramLabel = "PREFIX",
+                            description = "Permit reading and writing the keys with this prefix. May be repeated.")
                     final @Nullable List<String> write) {
         if (name.isEmpty() || name.equals(KvRights.ROOT)) {
             throw new IllegalArgumentException("not a name for a role: \"" + name

@@ -68,8 +68,9 @@ final class WatchCommand implements Callable<Integer> {
             }
         }
         if (printer.oldestRevision > 0) {
-            throw new ClusterException("the store has forgotten changes: oldest revision=" + printer.oldestRevision
-                    + "; start at that revision, or keep more history: cluster history --keep BYTES");
+            throw new ClusterException(
+                    "the requested changes are no longer in the history: oldest revision=" + printer.oldestRevision
+                            + "; start at that revision, or keep more history: cluster history --keep BYTES");
         }
         return CommandLine.ExitCode.OK;
     }

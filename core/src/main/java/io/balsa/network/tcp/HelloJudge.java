@@ -113,7 +113,8 @@ final class HelloJudge {
         }
         if (!handshake.versions().contain(ProtocolVersions.ANNOUNCEMENTS)) {
             return "nodeId=" + from.targetId() + " rejects an address of nodeId=" + from.nodeId() + ": versions="
-                    + handshake.versions() + "; start it without peer.version, or add the address to its member list";
+                    + handshake.versions()
+                    + "; start the rejecting node without peer.version, or add the address to its member list";
         }
         return NodeCertificate.mismatch(channel, from.clusterId(), from.nodeId());
     }
@@ -179,7 +180,7 @@ final class HelloJudge {
         }
         if (!link.isOlderThan(hello.attempt())) {
             return "there is a newer connection from nodeId=" + from + " at nodeId=" + self.nodeId()
-                    + "; if this continues, two processes use the same node id";
+                    + "; if this happens repeatedly, two processes use the same node id";
         }
         return NodeCertificate.mismatch(channel, self.clusterId(), from);
     }

@@ -352,7 +352,8 @@ final class PeerLink implements Consumer<SelectionKey> {
         if (wasConnected && incarnation != newIncarnation) {
             LOGGER.log(
                     Level.WARNING,
-                    "a peer returned with another data directory: peer=" + peerId + ", incarnation=" + newIncarnation
+                    "a peer has reconnected with a different data directory: peer=" + peerId + ", incarnation="
+                            + newIncarnation
                             + ", before=" + incarnation
                             + "; if it lost its data, it votes again when it has caught up");
         }

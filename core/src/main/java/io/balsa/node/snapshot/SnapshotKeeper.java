@@ -365,7 +365,7 @@ final class SnapshotKeeper {
             return Installation.LATER;
         }
         if (origin.differsFromSnapshotAt(index) && !tryRemoveEntriesFrom(index)) {
-            return refuse(index, "the log has another origin, and no leader is known");
+            return refuse(index, "the log comes from another start of the cluster, and no leader is known");
         }
         final boolean inLog = index <= raft.lastIndex()
                 && index >= raft.status().baseIndex()

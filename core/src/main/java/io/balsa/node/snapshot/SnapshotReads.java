@@ -151,7 +151,7 @@ final class SnapshotReads implements Agent {
             final DiskFile source = open(request.index());
             if (source == null) {
                 return refusal(
-                        request, "the node does not keep this snapshot, or not any more: index=" + request.index());
+                        request, "the node does not have this snapshot, or has deleted it: index=" + request.index());
             }
             final long length = source.size();
             final long left = Math.max(0, length - Math.max(0, request.offset()));

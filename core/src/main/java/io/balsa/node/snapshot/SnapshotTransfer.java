@@ -412,7 +412,7 @@ final class SnapshotTransfer implements Agent {
             unanswered = noMemberSendsIt ? 0 : unanswered;
             begin(other, insteadAt);
         } else if (noMemberSendsIt) {
-            SnapshotEvents.givenUp(nodeId, id, "no member sends it");
+            SnapshotEvents.givenUp(nodeId, id, "no member sends the snapshot");
             // Wait before reporting the failure. Otherwise, offers and failures could follow each other without a
             // pause, because the members and the leader may all answer immediately.
             end(SnapshotRing.Kind.FAILED, id, REST_TICKS);

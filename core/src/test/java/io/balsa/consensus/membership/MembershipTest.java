@@ -85,7 +85,7 @@ class MembershipTest {
         assertRefused("max=64", IntStream.rangeClosed(1, 65).toArray(), NONE, NONE, NONE, false);
         assertRefused("voter=0, min=1", new int[] {0}, NONE, NONE, NONE, false);
         assertRefused("learner=1", one, NONE, new int[] {2, 1, 1}, NONE, false);
-        assertRefused("needs voters in both halves", NONE, one, NONE, NONE, false);
+        assertRefused("needs both incoming and outgoing voters", NONE, one, NONE, NONE, false);
         assertRefused("autoLeave requires a joint membership", one, NONE, NONE, NONE, true);
         assertRefused("nodeId=1", one, NONE, one, NONE, false);
         assertRefused("nodeId=2", one, two, two, NONE, false);

@@ -104,7 +104,7 @@ class ArchiveCommandTest {
         assertRejected(restore(archive) + " --at-index 1 --at " + between, "give only one");
         assertRejected(restore(archive) + " --at 2026-12-24T17:30:00", "the time has no zone");
         assertRejected(restore(archive).replace("id 99", "id 77"), "needs an id of its own");
-        assertRejected(restore(file) + " --at " + between, "a backup has only one point in time");
+        assertRejected(restore(file) + " --at " + between, "a backup contains the state of only one point in time");
         assertRejected(restore(folder), "no archive in this folder");
         assertThat(folder).isDirectoryNotContaining("glob:**new-*");
     }

@@ -241,7 +241,7 @@ class CommandLineTest {
 
         assertThat(errors.toString().lines())
                 .satisfiesExactly(
-                        who -> assertThat(who).contains("it reads files: run it where they are"),
+                        who -> assertThat(who).contains("it reads files: run it on the machine that has the files"),
                         recover -> assertThat(recover)
                                 .contains("to choose a point in time, write --until or --until-index"));
     }

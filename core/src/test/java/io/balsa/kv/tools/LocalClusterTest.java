@@ -223,7 +223,7 @@ class LocalClusterTest {
             assertThat(printed(join + before)).contains("node 2 is a learner", "node 2 votes: voters=(1 2)");
             assertThat(printed(join + before)).as("repeated").contains("node 2 votes: voters=(1 2)");
             assertThat(cluster(join + Ports.free() + ":" + newClientPort)).isEqualTo(2);
-            assertThat(errors.toString()).contains("has joined with other settings");
+            assertThat(errors.toString()).contains("has already joined, with different settings");
             final Path settings = other.resolve("node-2/node.properties");
             Files.writeString(
                     settings,

@@ -257,8 +257,7 @@ class LogProgramTest {
                 .contains(data.resolve("log").resolve("damaged-1").toString())
                 .contains(
                         "gets the missing entries from the other nodes, and does not vote until it has index 40 again")
-                .contains("if the nodes whose logs needed no repair are not a majority of all members, no leader can be"
-                        + " elected");
+                .contains("An election needs a majority of members whose logs needed no repair");
         assertThat(indexIn(done)).isEqualTo(indexIn(planned));
         assertThat(printed(0, "verify")).startsWith("sound");
         assertThat(printed(0, "inspect")).contains("catch-up    the node does not vote until it has index 40 again");

@@ -127,7 +127,7 @@ class RecoverCommandTest {
             assertThat(folder).isDirectoryNotContaining("glob:**backup*");
         }
         assertThat(errors.toString())
-                .contains("ends with entry " + firstIndex, "left out on request", "second", "add --yes")
+                .contains("ends with entry " + firstIndex, "left out, as you requested", "second", "add --yes")
                 .containsPattern("commands left out\n +\\d+ +- +1 +2\n");
         typed = "yes\n";
         run(recover + " --json");

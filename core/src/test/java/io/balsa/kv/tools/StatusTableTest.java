@@ -182,7 +182,7 @@ class StatusTableTest {
     @CsvSource({"1,1,0", "2,2,2"})
     void shouldNameNoNodeWhenNoMajorityAgrees(final int first, final int second, final int third) {
         assertThat(linesWithDifferences(first, second, third))
-                .anyMatch(line -> line.startsWith("This does not show which nodes are wrong."))
+                .anyMatch(line -> line.startsWith("These numbers do not show which nodes are wrong."))
                 .noneMatch(line -> line.startsWith("Replace"));
     }
 

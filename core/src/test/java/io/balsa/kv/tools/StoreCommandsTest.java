@@ -327,8 +327,8 @@ class StoreCommandsTest {
             history,--show,0                             | out of range: --show=0
             history,--forget-before,-3                   | out of range: --forget-before=-3
             history,--keep,                              | not a number of bytes
-            history,logs/,--forget-before,7              | the history is kept for all keys together
-            history,logs/,--keep,none                    | the history is kept for all keys together
+            history,logs/,--forget-before,7              | the history can only be limited for all keys together
+            history,logs/,--keep,none                    | the history can only be limited for all keys together
             cas,a,1,--version,-1                         | out of range: --version=-1; use 0 or more
             delete,a,--version,-1                        | out of range: --version=-1
             lease,put,0,key,value                        | not a lease: 0
@@ -336,7 +336,7 @@ class StoreCommandsTest {
             txn,put,,1                                   | the key is empty
             txn,put,a,1,if,b,2,put,c,3                   | a condition follows an operation
             txn,if,a,1,else,missing,b,put,b,1            | a condition follows an operation
-            txn,if,a,1,else,put,b,1,else,put,c,1         | else is given twice
+            txn,if,a,1,else,put,b,1,else,put,c,1         | the word 'else' is given twice
             lock,job,--wait,1,true                       | write options before the name of the lock
             lock,job,--                                  | the program is missing
             lock,,true                                   | the name of the lock is empty

@@ -250,7 +250,7 @@ class TcpHandshakeTest {
                 new Handshake(new NodeIdentity(TcpNode.CLUSTER_ID, 2, 8), ProtocolVersions.SPOKEN).hello(1, 6)));
         wiped.awaitAnswer(node1);
 
-        assertThat(log.linesWith("another data directory"))
+        assertThat(log.linesWith("a different data directory"))
                 .singleElement()
                 .asString()
                 .contains("peer=2", "incarnation=8", "before=7");
