@@ -2,11 +2,9 @@ package io.balsa.bench;
 
 import io.balsa.bench.log.ReadComparison;
 import io.balsa.bench.log.SyncComparison;
-import io.balsa.log.LogSyncAgent;
 import io.balsa.node.NodeSetting;
 import java.io.IOException;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -30,26 +28,22 @@ final class LogCommand implements Callable<Integer> {
             names = "--sync-threads",
             paramLabel = "COUNT",
             split = ",",
-            description = {
-                "Number of threads that sync the log, as in the node setting sync.threads. Each result row names"
-                        + " its number of threads.",
-                "Default: every number that a node supports."
-            })
-    private int[] syncThreads =
-            IntStream.rangeClosed(1, LogSyncAgent.MOST_THREADS).toArray();
+            description = "Has no effect, like the node setting sync.threads: one thread always syncs the log.")
+    private int[] syncThreads = {};
 
     private LogCommand() {}
 
     @Override
     public Integer call() throws IOException {
+        for (final int threads : syncThreads) {
+            NodeSetting.SYNC_THREADS.check(threads);
+        }
         System.out.println("bounds checks of Agrona: "
                 + (DirectBuffer.SHOULD_BOUNDS_CHECK
                         ? "on; JDK_JAVA_OPTIONS=-Dagrona.disable.bounds.checks=true turns them off"
                         : "off"));
-        System.out.println(
-                "default of a node: " + NodeSetting.SYNC_THREADS.key() + "=" + NodeSetting.SYNC_THREADS.defaultValue());
         for (final int payloadLength : payloadLengths) {
-            new SyncComparison(payloadLength, syncThreads, System.out::println).run();
+            new SyncComparison(payloadLength, System.out::println).run();
             try (ReadComparison reads = new ReadComparison(payloadLength)) {
                 reads.run(System.out::println);
             }

@@ -37,7 +37,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>The active segment is <em>pinned</em>: its file stays open and is not reused. The previous segment stays pinned until all its entries
  * are durable. After that, its file can be reused, even if the disk has no room for a new segment.
  *
- * <p>The monitor is held during a write and, at the start of a segment, during two syncs. Other syncs may wait for the monitor. The
+ * <p>The monitor is held during a write and, at the start of a segment, during two syncs. The sync thread may wait for the monitor. The
  * appender waits for it if the memory is full. The monitor is not held while the active segment's entries are synced.
  */
 final class AppendBuffer {

@@ -132,8 +132,8 @@ final class LogSegment {
     }
 
     /**
-     * Makes all earlier writes durable, unless the segment was removed. Any thread may call this without a pin, but at most two threads at
-     * a time.
+     * Makes all earlier writes durable, unless the segment was removed. Any thread may call this without a pin. Two calls can overlap:
+     * that of the sync thread, and that of a thread that starts the next segment in {@link AppendBuffer#write}.
      */
     void force() throws IOException {
         final int end = written;

@@ -7,8 +7,8 @@ import org.agrona.DirectBuffer;
 /**
  * Stores the replicated log: appends at the end, reads anywhere, removes entries at either end.
  *
- * <p>Threading: one thread, the appender (the consensus duty cycle), appends, truncates and maps ranges. Two other threads may call
- * {@link #force} and {@link #flush} at the same time, and a fourth thread may call {@link #prepare}. Each {@link LogCursor} belongs to one
+ * <p>Threading: one thread, the appender (the consensus duty cycle), appends, truncates and maps ranges. A second thread may call
+ * {@link #force} and {@link #flush} at the same time, and a third thread may call {@link #prepare}. Each {@link LogCursor} belongs to one
  * thread and reads only committed entries, which are never truncated. Ownership: source buffers are borrowed for the call. Mapped ranges
  * are borrowed until the next call that appends, maps, truncates, compacts, resets or closes.
  *

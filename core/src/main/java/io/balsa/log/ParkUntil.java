@@ -22,17 +22,12 @@ final class ParkUntil implements IdleStrategy {
         this.hasWork = hasWork;
     }
 
-    /**
-     * Wakes the thread if it sleeps; returns whether the thread was woken. Costs a volatile load, and a system call only if the thread
-     * sleeps.
-     */
-    boolean wake() {
+    /** Wakes the thread if it sleeps. Costs a volatile load, and a system call only if the thread sleeps. */
+    void wake() {
         final Thread thread = parked;
-        if (thread == null) {
-            return false;
+        if (thread != null) {
+            LockSupport.unpark(thread);
         }
-        LockSupport.unpark(thread);
-        return true;
     }
 
     @Override

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.file.Path;
-import java.util.concurrent.locks.StampedLock;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -21,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An append copies the payload once and computes its checksum; it does not touch a file. A sync writes all waiting entries with one call
  * and syncs the file. Reads do not copy: they use the mapped files, or the append buffer for the newest entries.
  *
- * <p>Threading: see {@link LogStore}. Lock order: first the force lock, then the monitor of the append buffer. A sync holds the force lock
- * as a reader; cutting and closing hold it exclusively. So no file is closed during a sync, and no sync records removed entries as durable.
+ * <p>Threading: see {@link LogStore}. Lock order: first the force lock, then the monitor of the append buffer. Syncing, cutting and closing
+ * hold the force lock. So no file is closed during a sync, and no sync records removed entries as durable.
  * Appends need neither lock, unless the append buffer is full or a segment ends.
  *
  * <p>Allocation: none per operation. Each new segment needs a few small objects, on the thread that prepares it.
@@ -48,7 +47,7 @@ public final class SegmentedLog implements LogStore {
     private final RetiredSegments retired;
     private final RecoveredEntries recoveredEntries;
     private final FrameChecksum checksum = new FrameChecksum();
-    private final StampedLock forceLock = new StampedLock();
+    private final Object forceLock = new Object();
 
     private final LogCondition condition;
 
@@ -268,15 +267,14 @@ public final class SegmentedLog implements LogStore {
 
     /** Runs a change under the force lock and the monitor of the append buffer, so no other thread syncs or writes a file meanwhile. */
     private void alone(final String action, final long index, final Change change) {
-        final long stamp = forceLock.writeLock();
-        try {
+        synchronized (forceLock) {
             synchronized (tail) {
-                change.make(index);
+                try {
+                    change.make(index);
+                } catch (final IOException e) {
+                    throw condition.fail(action, e);
+                }
             }
-        } catch (final IOException e) {
-            throw condition.fail(action, e);
-        } finally {
-            forceLock.unlockWrite(stamp);
         }
     }
 
@@ -395,13 +393,12 @@ public final class SegmentedLog implements LogStore {
 
     @Override
     public void force() {
-        final long stamp = forceLock.readLock();
-        try {
-            forceAll();
-        } catch (final IOException e) {
-            throw condition.fail("force", e);
-        } finally {
-            forceLock.unlockRead(stamp);
+        synchronized (forceLock) {
+            try {
+                forceAll();
+            } catch (final IOException e) {
+                throw condition.fail("force", e);
+            }
         }
     }
 

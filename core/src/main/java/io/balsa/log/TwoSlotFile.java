@@ -80,7 +80,7 @@ final class TwoSlotFile implements AutoCloseable {
     }
 
     /**
-     * Opens a file that two threads may sync at the same time.
+     * Opens a file that two threads may sync at the same time, as {@link LogManifest#checkpoint} requires.
      *
      * @throws io.balsa.disk.StorageException if the file is missing or has the wrong length
      */

@@ -35,18 +35,19 @@
  * nodes may allow longer entries or messages. If the next segment cannot be created, the log tries again later. A typical cause is a full
  * disk. Until that segment exists, the log accepts entries as long as the active segment has room.
  *
- * <h2>Two syncs at a time</h2>
+ * <h2>Threads that sync</h2>
  *
- * <p>A disk can accept the data of one sync while it completes another. So {@link io.balsa.log.LogSyncAgent} may have two threads. The
- * later sync covers everything that the earlier sync covers. So when the later sync succeeds, the requests of both syncs are complete.
+ * <p>The thread of the {@link io.balsa.log.LogSyncAgent} syncs the hard state and the entries, one sync at a time. A cut waits until the
+ * running sync has ended. Other threads sync files, too, so two syncs of one file can overlap:
  *
- * <p>Each of the two threads needs its own file descriptor ({@link io.balsa.disk.TwoDescriptorFile}), opened before the first write. Linux
- * reports a write error only once to each descriptor. With a shared descriptor, only the sync that ends first would get the error. The
- * other sync would report lost bytes as durable. After a sync has failed, no further request is reported as durable, even if the other sync
- * succeeds.
+ * <ul>
+ *   <li>The header of a segment is written after the previous segment is durable. The appender or a reader may do this, while the sync
+ *       thread is still syncing the previous segment.
+ *   <li>The segment agent syncs the manifest each second. The appender may change and sync the manifest at the same time.
+ * </ul>
  *
- * <p>The order of writes is the same as with one thread. The hard state is synced before the log, by one thread at a time. The header of a
- * segment is written after the entries of the previous one are durable. A cut waits until both running syncs have ended.
+ * <p>Linux reports a write error only once to each file descriptor. With a shared descriptor, only the sync that ends first would get the
+ * error. The other sync would report lost bytes as durable. So these files have two descriptors ({@link io.balsa.disk.TwoDescriptorFile}).
  *
  * <h2>Order of durable changes</h2>
  *

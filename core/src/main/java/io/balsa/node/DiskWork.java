@@ -77,7 +77,7 @@ final class DiskWork {
         slowSyncNs = newestSlowSyncNs;
     }
 
-    /** Starts the requested sync. The sync runs on this thread if waking a sync thread would take longer than the sync itself. */
+    /** Starts the requested sync. The sync runs on this thread if waking the sync thread would take longer than the sync itself. */
     void startSync() {
         if (sync.isShort()) {
             sync.doWork();

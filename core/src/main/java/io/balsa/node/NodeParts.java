@@ -37,7 +37,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.CompositeAgent;
@@ -71,7 +70,7 @@ final class NodeParts implements AutoCloseable {
     private final AdminRequests adminRequests;
     private final SegmentAgent segmentAgent;
     private final LogSyncAgent syncAgent;
-    private final List<IdleStrategy> syncIdleStrategies;
+    private final IdleStrategy syncIdleStrategy;
     private final ApplyAgent apply;
     private final SnapshotWork snapshots;
     private final NodeArchive archive;
@@ -121,7 +120,7 @@ final class NodeParts implements AutoCloseable {
             segmentAgent = new SegmentAgent(recovery.log(), environment.clock());
             syncAgent = new LogSyncAgent(
                     recovery.log(), recovery.hardState(), config.syncPolicy(), environment.clock(), this::onSynced);
-            syncIdleStrategies = syncIdleStrategies(environment);
+            syncIdleStrategy = spinning(environment, syncAgent.idleStrategy());
             final long gatewayId = environment.nextRandom();
             final IngressRing ingress = new IngressRing(config.getInt(NodeSetting.INGRESS_RING_BYTES));
             final EgressRing egress = new EgressRing(config.getInt(NodeSetting.EGRESS_RING_BYTES));
@@ -194,9 +193,9 @@ final class NodeParts implements AutoCloseable {
         return syncAgent;
     }
 
-    /** Returns the idle strategies of the threads that sync the log. */
-    List<IdleStrategy> syncIdleStrategies() {
-        return syncIdleStrategies;
+    /** Returns the idle strategy of the thread that syncs the log. */
+    IdleStrategy syncIdleStrategy() {
+        return syncIdleStrategy;
     }
 
     /** Returns the agent that prepares the next log segment, for modes with a separate thread for it. */
@@ -404,12 +403,6 @@ final class NodeParts implements AutoCloseable {
                 traffic,
                 archive,
                 disk.freeBytes(config.dataDirectory()));
-    }
-
-    private List<IdleStrategy> syncIdleStrategies(final Environment environment) {
-        return IntStream.range(0, config.getInt(NodeSetting.SYNC_THREADS))
-                .mapToObj(thread -> spinning(environment, syncAgent.idleStrategy(thread)))
-                .toList();
     }
 
     private IdleStrategy spinning(final Environment environment, final IdleStrategy sleep) {

@@ -1,7 +1,6 @@
 package io.balsa.node;
 
 import io.balsa.codec.EntryFrame;
-import io.balsa.log.LogSyncAgent;
 import io.balsa.network.PeerMessage;
 import io.balsa.network.ProtocolVersions;
 import io.balsa.statemachine.StateMachine;
@@ -67,8 +66,8 @@ public enum NodeSetting {
      * is at least the length of a tick, the duty cycle never sleeps.
      */
     IDLE_SPIN_US("idle.spin.us", 0, 0, 1_000_000, "microseconds without work before a thread sleeps"),
-    /** Maximum number of log syncs at the same time, in {@link ThreadingMode#SHARED}. */
-    SYNC_THREADS("sync.threads", 1, 1, LogSyncAgent.MOST_THREADS, "threads that sync the log"),
+    /** Has no effect: a node always syncs its log with one thread. The setting is accepted so that existing configurations stay valid. */
+    SYNC_THREADS("sync.threads", 1, 1, 2, "has no effect: one thread always syncs the log"),
     /** Maximum number of client connections. */
     MAX_CONNECTIONS("connection.max", 256, 1, 65_000, "maximum number of client connections"),
     /** Size of one buffer of a client connection. Answers that the client has not read yet can fill several buffers. */

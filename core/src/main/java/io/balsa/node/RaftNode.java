@@ -9,7 +9,6 @@ import io.balsa.consensus.membership.MembershipChange;
 import io.balsa.monitoring.Metric;
 import io.balsa.statemachine.StateMachine;
 import io.balsa.tls.TlsConfig;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -54,7 +53,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     private final FatalErrorPolicy fatalErrors;
     private final NodeThreads threads;
     private final @Nullable AgentRunner dutyCycle;
-    private final List<AgentRunner> syncCycles = new ArrayList<>();
+    private final @Nullable AgentRunner syncCycle;
     private final @Nullable AgentRunner segmentCycle;
     private final @Nullable AgentRunner snapshotCycle;
     private final @Nullable InvokedAgents invokedAgents;
@@ -79,10 +78,9 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         dutyCycle = threaded
                 ? new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onError, null, parts.consensusAgent())
                 : null;
-        if (ownDiskThreads) {
-            parts.syncIdleStrategies()
-                    .forEach(idle -> syncCycles.add(new AgentRunner(idle, this::onError, null, parts.syncAgent())));
-        }
+        syncCycle = ownDiskThreads
+                ? new AgentRunner(parts.syncIdleStrategy(), this::onError, null, parts.syncAgent())
+                : null;
         segmentCycle = ownDiskThreads
                 ? new AgentRunner(parts.segmentAgent().idleStrategy(), this::onError, null, parts.segmentAgent())
                 : null;
@@ -388,7 +386,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
             depart();
         }
         closeRunner(dutyCycle, NO_TIMEOUT);
-        syncCycles.forEach(cycle -> closeRunner(cycle, NO_TIMEOUT));
+        closeRunner(syncCycle, NO_TIMEOUT);
         closeRunner(segmentCycle, NO_TIMEOUT);
         closeRunner(snapshotCycle, SNAPSHOT_TIMEOUT_MS);
         CloseHelper.close(invokedAgents);
@@ -397,7 +395,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     private void start() {
-        syncCycles.forEach(cycle -> start(cycle, "balsa-sync-"));
+        start(syncCycle, "balsa-sync-");
         start(segmentCycle, "balsa-segment-");
         start(snapshotCycle, "balsa-snapshot-");
         start(dutyCycle, "balsa-");

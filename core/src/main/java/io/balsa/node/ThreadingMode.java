@@ -5,8 +5,8 @@ public enum ThreadingMode {
     /** No threads: the caller runs {@link RaftNode#doWork}. For simulators and tests. */
     INVOKER,
     /**
-     * One thread runs the duty cycle and waits in its selector if there is no work. Other threads sync the log
-     * ({@link NodeSetting#SYNC_THREADS}), prepare the next log segment and write snapshots.
+     * One thread runs the duty cycle and waits in its selector if there is no work. Other threads sync the log, prepare the next log
+     * segment and write snapshots.
      */
     SHARED,
     /**

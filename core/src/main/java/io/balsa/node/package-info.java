@@ -22,12 +22,8 @@
  *                 EgressRing <-- ApplyAgent <--------------------- OutputRouter --> Transport --> peers
  *                                                                     |
  *                                                                     v
- *                                                       LogSyncAgent (own threads) --> Raft.onPersisted
+ *                                                       LogSyncAgent (own thread) --> Raft.onPersisted
  * }</pre>
- *
- * <p>One thread syncs the log. With a second sync thread ({@code sync.threads}), the next sync can start earlier: while the kernel is still
- * waking the threads that waited for the previous sync. The package {@code io.balsa.log} explains the effect. If nodes share a disk, a
- * second thread does not increase their throughput, and the additional syncs delay single commands.
  *
  * <h2>Leadership</h2>
  *

@@ -51,12 +51,11 @@ class LogConcurrencyTest {
             final CompletableFuture<Void> sync = Background.run(() -> {
                 while (!done.get()) {
                     log.force();
-                    log.prepare();
                 }
             });
-            final CompletableFuture<Void> otherSync = Background.run(() -> {
+            final CompletableFuture<Void> preparer = Background.run(() -> {
                 while (!done.get()) {
-                    log.force();
+                    log.prepare();
                 }
             });
             final CompletableFuture<Long> reader = Background.supply(() -> readCommitted(log, committed, read));
@@ -80,7 +79,7 @@ class LogConcurrencyTest {
             assertThat(reader.join()).isEqualTo(ENTRIES);
             done.set(true);
             sync.join();
-            otherSync.join();
+            preparer.join();
             assertThat(log.firstIndex()).as("compacted meanwhile").isGreaterThan(ENTRIES / 2);
             assertThat(read(log)).hasSize((int) (log.lastIndex() - log.baseIndex()));
         }

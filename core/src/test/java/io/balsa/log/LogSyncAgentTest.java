@@ -16,6 +16,8 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class LogSyncAgentTest {
     private static final Path ROOT = Path.of("/data");
@@ -272,131 +274,48 @@ class LogSyncAgentTest {
         assertThat(disk.forcedFiles()).hasSize(before);
     }
 
-    /** While the log is synced, another thread starts and completes a sync that covers one more entry. */
-    private void syncDuringForce(final LogSyncAgent agent, final Runnable afterwards) {
-        disk.duringForce(file -> {
-            if (file.toString().endsWith(".log")) {
-                disk.duringForce(null);
-                append(log, 1, 1, 100);
-                agent.request(2);
-                agent.doWork();
-                afterwards.run();
-            }
-        });
-    }
-
     @Test
-    void shouldCompleteBothRequestsWhenTheLaterSyncEndsFirst() {
-        final AtomicLong nowNs = new AtomicLong(10);
-        final LogSyncAgent agent =
-                new LogSyncAgent(log, hardState, SyncPolicy.EVERY_BATCH, () -> nowNs.getAndAdd(10), () -> {});
-        forceHeader();
-        append(log, 1, 1, 100);
-        agent.request(1);
-        final long[] meanwhile = new long[2];
-        syncDuringForce(agent, () -> {
-            meanwhile[0] = agent.completedSequence();
-            meanwhile[1] = agent.syncStartNs();
-        });
-
-        agent.doWork();
-
-        assertThat(meanwhile[0]).as("completed by the later sync").isEqualTo(2);
-        assertThat(meanwhile[1]).as("start of the running sync").isEqualTo(11);
-        assertThat(agent.completedSequence()).isEqualTo(2);
-        assertThat(agent.syncStartNs()).isZero();
-        assertThat(agent.syncCount()).isEqualTo(2);
-    }
-
-    @Test
-    void shouldCompleteNothingWhenTheLaterSyncFailsAndTheEarlierOneSucceeds() {
+    void shouldLeaveARequestDuringASyncToTheNextSync() {
         final LogSyncAgent agent = agent(SyncPolicy.EVERY_BATCH);
         forceHeader();
         append(log, 1, 1, 100);
         agent.request(1);
+        final int[] workMeanwhile = {-1};
         disk.duringForce(file -> {
             disk.duringForce(null);
             append(log, 1, 1, 100);
             agent.request(2);
-            disk.failForceOf(".log");
-            agent.doWork();
-            disk.failForceOf(null);
+            workMeanwhile[0] = agent.doWork();
         });
 
         agent.doWork();
 
-        assertThat(agent.failure()).isInstanceOf(StorageException.class);
-        assertThat(agent.completedSequence()).isZero();
-        assertThat(agent.syncStartNs()).isZero();
-    }
-
-    @Test
-    void shouldCompleteNothingMoreWhenTheEarlierSyncFailsAfterTheLaterOne() {
-        final LogSyncAgent agent = agent(SyncPolicy.EVERY_BATCH);
-        forceHeader();
-        append(log, 1, 1, 100);
-        agent.request(1);
-        syncDuringForce(agent, () -> disk.failForceOf(".log"));
-
-        agent.doWork();
-        disk.failForceOf(null);
-        agent.request(3);
-        agent.doWork();
-
-        assertThat(agent.failure()).isInstanceOf(StorageException.class);
-        assertThat(agent.completedSequence())
-                .as("made durable by the later sync")
-                .isEqualTo(2);
-    }
-
-    @Test
-    void shouldNotSyncTheLogWhileAnotherSyncWritesTheHardState() throws InterruptedException {
-        final LogSyncAgent agent = agent(SyncPolicy.EVERY_BATCH);
-        forceHeader();
-        hardState.store(2, 1);
-        append(log, 1, 2, 100);
-        agent.request(1);
-        final Thread other = new Thread(agent::doWork);
-        disk.duringForce(file -> {
-            disk.duringForce(null);
-            append(log, 1, 2, 100);
-            agent.request(2);
-            other.start();
-            awaitBlocked(other);
-        });
-        final int before = disk.forcedFiles().size();
-
-        agent.doWork();
-        other.join();
-
-        assertThat(disk.forcedFiles().subList(before, before + 3))
-                .containsExactly("hard-state", "hard-state", "0000000001.log");
+        assertThat(workMeanwhile[0]).as("only one sync at a time").isZero();
+        assertThat(agent.completedSequence()).isEqualTo(1);
+        assertThat(agent.doWork()).isPositive();
         assertThat(agent.completedSequence()).isEqualTo(2);
+        assertThat(agent.syncCount()).isEqualTo(2);
     }
 
-    private static void awaitBlocked(final Thread thread) {
-        while (thread.getState() != Thread.State.BLOCKED) {
-            assertThat(thread.getState()).isNotEqualTo(Thread.State.TERMINATED);
-            Thread.onSpinWait();
-        }
-    }
-
-    @Test
-    void shouldCompleteEveryRequestWhenItRunsOnItsOwnThreads() throws InterruptedException {
+    /** With the policy NEVER, the requesting thread and the sync thread compete for short writes. */
+    @ParameterizedTest
+    @EnumSource(SyncPolicy.class)
+    void shouldCompleteEveryRequestWhenItRunsOnItsOwnThread(final SyncPolicy policy) throws InterruptedException {
+        forceHeader();
         final Semaphore completions = new Semaphore(0);
-        final LogSyncAgent agent = new LogSyncAgent(
-                log, hardState, SyncPolicy.EVERY_BATCH, SystemNanoClock.INSTANCE, completions::release);
-        try (AgentRunner first = new AgentRunner(agent.idleStrategy(0), error -> completions.release(), null, agent);
-                AgentRunner second =
-                        new AgentRunner(agent.idleStrategy(1), error -> completions.release(), null, agent)) {
-            AgentRunner.startOnThread(first);
-            AgentRunner.startOnThread(second);
+        final LogSyncAgent agent =
+                new LogSyncAgent(log, hardState, policy, SystemNanoClock.INSTANCE, completions::release);
+        try (AgentRunner runner = new AgentRunner(agent.idleStrategy(), error -> completions.release(), null, agent)) {
+            AgentRunner.startOnThread(runner);
             for (int sequence = 1; sequence <= 20_000; sequence++) {
                 // Sometimes the agent is already asleep; most of the time it is about to fall asleep.
                 agent.request(sequence);
-                agent.wake();
-                // The next request is made before the previous one completes, so the next sync may overtake the
-                // previous one.
+                if (sequence % 2 == 0 && agent.isShort()) {
+                    agent.doWork();
+                } else {
+                    agent.wake();
+                }
+                // The next request is made before the previous one completes.
                 while (agent.completedSequence() < sequence - 1) {
                     completions.acquire();
                 }

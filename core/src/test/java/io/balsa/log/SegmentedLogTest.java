@@ -371,9 +371,9 @@ class SegmentedLogTest {
         }
     }
 
-    /** Linux reports an error once to each descriptor, so a sync must not rely on the success of the other one. */
+    /** The appender syncs a segment before it starts the next one. Linux reports an error only once to each descriptor. */
     @Test
-    void shouldFailBothSyncsWhenTheDiskFailsOnceDuringBoth() {
+    void shouldFailARunningSyncWhenTheAppenderFailsToSyncTheSameSegment() {
         try (SegmentedLog log = newLog(disk)) {
             append(log, 1, 1, 100);
             log.force();
@@ -381,16 +381,18 @@ class SegmentedLogTest {
             final String[] other = new String[1];
             disk.duringForce(file -> {
                 disk.duringForce(null);
-                append(log, 1, 1, 100);
+                while (log.segments().all().length == 1) {
+                    append(log, 1, 1, 1000);
+                }
                 disk.failForceOf(".log");
-                other[0] = messageOf(log::force);
+                other[0] = messageOf(log::flush);
                 disk.failForceOf(null);
             });
 
             assertThat(messageOf(log::force))
-                    .contains("force failed", segment(1).toString());
+                    .contains("log force failed", segment(1).toString());
 
-            assertThat(other[0]).contains("force failed", segment(1).toString());
+            assertThat(other[0]).contains("log write failed", segment(1).toString());
         }
     }
 

@@ -7,8 +7,6 @@ package io.balsa.simulation;
 enum Effect {
     /** A node appended entries during a sync of its log. */
     APPENDED_DURING_A_FORCE,
-    /** A sync ended before another one that had started earlier. */
-    OVERTOOK_A_SYNC,
     /** A node waited for its own sync before it cut or replaced its log. */
     WAITED_FOR_A_FORCE,
     /** A node was shut down during a sync of its log, whose result it never handled. */

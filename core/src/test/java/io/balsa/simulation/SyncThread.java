@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the sync threads of a node. A sync takes time, during which the node continues: it appends, cuts, stores a vote and requests
+ * Simulates the sync thread of a node. A sync takes time, during which the node continues: it appends, cuts, stores a vote and requests
  * the next sync.
  *
  * <p>All of this runs on one thread. During a sync, other events run inside the call of the sync, on top of it on the stack. This has two
@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  *       must be known in advance: {@link #holdsUp}. With sockets between nodes this is not possible, so all syncs then happen at the end of
  *       their time.
  * </ul>
- *
- * <p>The second thread of a node starts and completes its sync while that of the first one is open. The other order, in which the earlier
- * sync also ends first, is not simulated. It is equivalent to two syncs of which the second one covers less.
  *
  * <p>Threading: one thread.
  */
@@ -42,14 +39,12 @@ final class SyncThread {
     private final SimMachine machine;
     private final SimProcess process;
     private final Runnable sync = this::sync;
-    private final Runnable overtake = this::overtake;
     private final Consumer<Path> passTime = this::passTime;
     private final AppendRequestDecoder append = new AppendRequestDecoder();
     /** End of the planned or open sync, unless a slow disk becomes fast before. */
     private long endNs;
 
     private boolean isPlanned;
-    private boolean isSecondPlanned;
     private boolean isOpen;
     private boolean takesTime;
     private boolean holdsLog;
@@ -70,9 +65,6 @@ final class SyncThread {
                     && (machine.hasSlowDisk() || (!scheduler.isPassing() && machine.happens(OPEN_SHARE)));
             endNs = scheduler.nowNs() + (takesTime ? 0 : machine.syncNs());
             scheduler.after(stepNs(), sync);
-        } else if (isOpen && !isSecondPlanned) {
-            isSecondPlanned = true;
-            scheduler.after(machine.syncNs(), overtake);
         }
     }
 
@@ -84,16 +76,6 @@ final class SyncThread {
 
     private boolean goesOn() {
         return machine.hasSlowDisk() && scheduler.nowNs() < endNs;
-    }
-
-    /** Completes a sync of the second thread. While the first one syncs the hard state, there is none, because it would wait. */
-    private void overtake() {
-        isSecondPlanned = false;
-        final SteppedNode node = process.node();
-        if (holdsLog && !process.hasEnded() && !process.isPaused() && node != null && node.doSyncWork() > 0) {
-            machine.count(Effect.OVERTOOK_A_SYNC);
-            process.wakeUp();
-        }
     }
 
     /** Runs an action when no sync is open: now, or after the open one has ended, unless the process has ended before. */

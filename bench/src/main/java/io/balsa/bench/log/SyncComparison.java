@@ -2,7 +2,6 @@ package io.balsa.bench.log;
 
 import io.balsa.codec.EntryFrame;
 import io.balsa.log.LogConfig;
-import io.balsa.node.NodeSetting;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
@@ -31,7 +30,6 @@ public final class SyncComparison {
 
     private final int payloadLength;
     private final int frameLength;
-    private final int[] syncThreads;
     private final Consumer<String> output;
     private final long[] samplesNs = new long[SYNCS_PER_TURN];
 
@@ -39,19 +37,14 @@ public final class SyncComparison {
      * Creates a comparison.
      *
      * @param payloadLength payload length of each entry in bytes, 1 to {@value #MOST_PAYLOAD_BYTES}
-     * @param syncThreads numbers of sync threads to compare, as in {@link NodeSetting#SYNC_THREADS}
      * @param output receives the lines of the result
      */
-    public SyncComparison(final int payloadLength, final int[] syncThreads, final Consumer<String> output) {
+    public SyncComparison(final int payloadLength, final Consumer<String> output) {
         if (payloadLength < 1 || payloadLength > MOST_PAYLOAD_BYTES) {
             throw new IllegalArgumentException("payload length out of range: payloadLength=" + payloadLength
                     + ", least=1, most=" + MOST_PAYLOAD_BYTES);
         }
-        for (final int threads : syncThreads) {
-            NodeSetting.SYNC_THREADS.check(threads);
-        }
         this.payloadLength = payloadLength;
-        this.syncThreads = syncThreads;
         this.output = output;
         frameLength = EntryFrame.alignedLength(payloadLength);
     }
@@ -75,23 +68,20 @@ public final class SyncComparison {
                 });
                 tell("one writer, append and sync", "us", Turns.run(ROUNDS, log, () -> syncOne(bare)));
             }
-            for (final int threads : syncThreads) {
-                run(NodeSetting.SYNC_THREADS.key() + "=" + threads + ", ", threads, bare);
-            }
+            runWithSyncThread(bare);
         }
     }
 
-    /** Runs the comparison with the given number of sync threads. */
-    private void run(final String setting, final int threads, final BareFile bare) throws IOException {
+    private void runWithSyncThread(final BareFile bare) throws IOException {
         try (BenchLog bench = new BenchLog(payloadLength);
-                WaitingWriters writers = new WaitingWriters(bench, threads, SYNCS_PER_TURN)) {
+                WaitingWriters writers = new WaitingWriters(bench, SYNCS_PER_TURN)) {
             final Turns.Turn log = () -> medianUs(() -> writers.write(1, 1, 1));
-            tell(setting + "one writer", "us", Turns.run(ROUNDS, log, () -> syncOne(bare)));
+            tell("one writer, with the sync thread", "us", Turns.run(ROUNDS, log, () -> syncOne(bare)));
         }
         try (BenchLog bench = new BenchLog(payloadLength);
-                WaitingWriters writers = new WaitingWriters(bench, threads, syncsToFillSegment(WRITERS / 2))) {
-            tellGroupCommit(setting, "overlap", WRITERS / 2, bare, bench, writers);
-            tellGroupCommit(setting, "in step", WRITERS, bare, bench, writers);
+                WaitingWriters writers = new WaitingWriters(bench, syncsToFillSegment(WRITERS / 2))) {
+            tellGroupCommit("overlap", WRITERS / 2, bare, bench, writers);
+            tellGroupCommit("in step", WRITERS, bare, bench, writers);
         }
     }
 
@@ -105,7 +95,6 @@ public final class SyncComparison {
 
     /** @param perSync number of writers whose entries one sync makes durable */
     private void tellGroupCommit(
-            final String setting,
             final String way,
             final int perSync,
             final BareFile bare,
@@ -120,7 +109,7 @@ public final class SyncComparison {
         };
         final Turns turns = Turns.run(ROUNDS, log, () -> syncAsMuch(bare, writers, syncs));
         final long kibPerSync = Math.round(kibibytes(writers, syncs) / (syncs - 1));
-        tell(setting + WRITERS + " writers " + way + ", " + kibPerSync + " KB per sync", "ns/KB", turns);
+        tell(WRITERS + " writers " + way + ", " + kibPerSync + " KB per sync", "ns/KB", turns);
     }
 
     /**

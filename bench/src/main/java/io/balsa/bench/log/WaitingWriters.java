@@ -15,7 +15,7 @@ import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * Simulates writers that each wait until their entry is durable, and then append the next one. The threads are the same as in a node. One
- * thread appends for all writers. The sync agent's threads sync the log. Another thread creates the next segment.
+ * thread appends for all writers. A second thread syncs the log, and a third one creates the next segment.
  *
  * <p>Threading: one owner, the appender.
  */
@@ -28,8 +28,8 @@ final class WaitingWriters implements AutoCloseable {
     private final Thread appender = Thread.currentThread();
 
     /**
-     * For each sync during a call of {@link #write}: its end time, and the index of the last entry that it made durable. The sync threads
-     * write these arrays, one thread at a time.
+     * For each sync during a call of {@link #write}: its end time, and the index of the last entry that it made durable. The sync thread
+     * writes these arrays.
      */
     private final long[] endsNs;
 
@@ -41,10 +41,9 @@ final class WaitingWriters implements AutoCloseable {
     /**
      * Starts the sync agent of an empty log. The calling thread is the appender.
      *
-     * @param syncThreads number of sync threads, as in {@link io.balsa.node.NodeSetting#SYNC_THREADS}
      * @param mostSyncs highest number of syncs in one call of {@link #write}
      */
-    WaitingWriters(final BenchLog bench, final int syncThreads, final int mostSyncs) {
+    WaitingWriters(final BenchLog bench, final int mostSyncs) {
         this.bench = bench;
         endsNs = new long[mostSyncs];
         lastIndexes = new long[mostSyncs];
@@ -52,9 +51,7 @@ final class WaitingWriters implements AutoCloseable {
         agent = new LogSyncAgent(
                 bench.log(), hardState, SyncPolicy.EVERY_BATCH, SystemNanoClock.INSTANCE, this::onSynced);
         segments = new SegmentAgent(bench.log(), SystemNanoClock.INSTANCE);
-        for (int thread = 0; thread < syncThreads; thread++) {
-            start(agent, agent.idleStrategy(thread));
-        }
+        start(agent, agent.idleStrategy());
         start(segments, segments.idleStrategy());
     }
 
@@ -68,7 +65,7 @@ final class WaitingWriters implements AutoCloseable {
         AgentRunner.startOnThread(runner);
     }
 
-    private synchronized void onSynced() {
+    private void onSynced() {
         final int sync = syncs - syncsBefore;
         if (sync < endsNs.length) {
             endsNs[sync] = System.nanoTime();
@@ -100,22 +97,14 @@ final class WaitingWriters implements AutoCloseable {
                 await();
             }
         }
-        while (durableIndex < bench.log().lastIndex() || isSyncing()) {
+        while (durableIndex < bench.log().lastIndex()) {
             await();
         }
     }
 
     /**
-     * Returns whether a sync of the current call of {@code write} is still running. Syncs may finish out of order, but each sync belongs to
-     * the call in which it started.
-     */
-    private boolean isSyncing() {
-        return agent.syncStartNs() != 0 || agent.syncCount() != syncs;
-    }
-
-    /**
-     * Waits until a sync thread has started to sync the entries of the waiting writers. Only then do the other writers, whose entries have
-     * just become durable, append again. In a node, these steps happen in the same order.
+     * Waits until the sync thread has started to sync the entries of the waiting writers. Only then do the other writers, whose entries
+     * have just become durable, append again. In a node, these steps happen in the same order.
      */
     private void letNextSyncBegin() {
         while (agent.isDue()) {
@@ -142,9 +131,8 @@ final class WaitingWriters implements AutoCloseable {
     }
 
     /**
-     * Returns the number of entries that a given sync of the last {@link #write} made durable. The result is 0 if a later
-     * sync finished first, because that later sync then covered the entries. Syncs count from 0, and the argument must be at
-     * least 1.
+     * Returns the number of entries that a given sync of the last {@link #write} made durable. Syncs count from 0, and the argument must be
+     * at least 1.
      */
     int entriesOf(final int sync) {
         return (int) (lastIndexes[sync] - lastIndexes[sync - 1]);
