@@ -98,7 +98,8 @@ final class CallbackRequest extends Request {
     /** Calls the handler. Its exceptions must not reach the client, because the client also serves other callers. */
     private void tell(final ResponseStatus status, final DirectBuffer buffer, final int offset, final int bodyLength) {
         final ReplyHandler caller = handler;
-        // Set this before the call: the handler must not be called a second time, even if it throws an error.
+        // Clear the field before calling the handler, so that the handler is not called again even if it throws an
+        // error.
         handler = null;
         if (caller == null) {
             return;

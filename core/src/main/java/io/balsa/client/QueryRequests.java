@@ -49,7 +49,7 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
      */
     private boolean isWayNew;
 
-    /** Whether the {@link QueryWindow} stopped the last attempt to send. */
+    /** Whether the last attempt to send queries stopped at the limit of the {@link QueryWindow}. */
     private boolean isHeldBack;
 
     QueryRequests(
@@ -197,8 +197,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
 
     @Override
     public void onFound() {
-        // The chosen node gets the queries that were not sent yet. The leader answers the queries that it already
-        // received.
+        // Switch to the node that was chosen for reads. It gets the unsent queries; the leader still answers the
+        // queries that it has already received.
         isWayNew = true;
     }
 
@@ -237,8 +237,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
     }
 
     /**
-     * Returns the connection for queries. Returns null during the client's first attempt to reach the chosen nodes:
-     * queries wait until that attempt has ended.
+     * Returns the connection for queries. Returns null while the client first tries to reach the nodes that the user chose for reads.
+     * Queries wait until that attempt has ended.
      */
     private @Nullable MemberConnection way() {
         if (reader != null && (reader.isUp() || reader.problems().last().isEmpty())) {
@@ -274,7 +274,8 @@ final class QueryRequests implements MemberConnection.Listener, AutoCloseable {
                 tell(sequence, ResponseStatus.TOO_LARGE, text, 0, text.capacity());
             }
         }
-        // The connection may have changed: if the handler sent a request, the write may have failed.
+        // The connection may have changed in the loop: the reply handler may have sent a request, and a failed write
+        // closes the connection.
         isWayNew = way() != way;
     }
 

@@ -150,8 +150,8 @@ final class Leader {
      *
      * <p>The limits for uncommitted entries do not apply. Otherwise, the clients of a busy cluster could block the change forever.
      *
-     * <p>A removed leader may still propose a change that leaves the membership as it is. That entry proves to the members that the removal
-     * is committed.
+     * <p>A removed leader may still propose a change that has no effect. Changes are made one at a time, so that entry proves to the
+     * members that the leader's removal is committed.
      *
      * @return index of the entry, or a {@link Refusal}
      */
@@ -324,7 +324,7 @@ final class Leader {
     }
 
     /**
-     * Requests a read, which a lease may confirm immediately (dissertation, 6.4.1).
+     * Requests a read. If this leader has a valid lease, the read needs no round of messages (dissertation, 6.4.1).
      *
      * @return number of the read
      */
@@ -368,9 +368,9 @@ final class Leader {
      * Returns whether the target of a transfer can start its election. Usually the target must have the whole log. After a broken
      * connection, the target must acknowledge its entries again, because it may have lost some.
      *
-     * <p>In a transfer that allows missing entries, the target may have a full disk and be unable to acknowledge. So the leader does not
-     * wait for an acknowledgement. It only sends the target a heartbeat before the request to start an election. If the target has lost
-     * entries, it learns this from the heartbeat, and does not start an election.
+     * <p>If the transfer does not require the target to have the whole log, the target may have a full disk and be unable to acknowledge.
+     * So the leader does not wait for an acknowledgement. It only sends the target a heartbeat before the request to start an election.
+     * If the target has lost entries, it learns this from the heartbeat, and does not start an election.
      */
     private boolean isReady(final int targetSlot) {
         if (targetSlot < 0) {

@@ -139,7 +139,7 @@ final class RaftState {
         persistence.onHardStateChanged();
     }
 
-    /** Sets the only vote of this term (paper, 5.2). */
+    /** Records this node's vote. A node votes only once per term (paper, 5.2). */
     void voteFor(final int candidateId) {
         if (votedFor == candidateId) {
             return;

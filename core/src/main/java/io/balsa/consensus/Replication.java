@@ -24,12 +24,12 @@ final class Replication {
         this.rounds = rounds;
     }
 
-    /** Requests a heartbeat to each member. */
+    /** Records that a heartbeat must be sent to each member. */
     void oweHeartbeats() {
         heartbeatsOwed = true;
     }
 
-    /** Sets whether this leader has proposed a change that removes it from the voters, and has not applied that change yet. */
+    /** Sets whether this leader has proposed its own removal from the voters, and has not applied that change yet. */
     void leaving(final boolean isProposed) {
         isLeaving = isProposed;
     }
@@ -42,7 +42,8 @@ final class Replication {
             }
         }
         // Removed members may be stopped as soon as their removal is committed.
-        // So the remaining members must learn about the commit immediately.
+        // So send the commit index at once: the remaining members must learn that they no longer need the removed
+        // members.
         final boolean isUrgent = state.memberships().isAnyCommitted(state.commitIndex());
         final long commitToCarry = isUrgent || state.config().eagerCommit() ? state.commitIndex() : 0;
         boolean sent = false;
@@ -56,8 +57,8 @@ final class Replication {
 
     private boolean replicate(final RaftOutput output, final int slot, final long commitToCarry) {
         final Progress progress = tracker.progressAt(slot);
-        // If no snapshot can be offered yet, continue with appends instead of waiting. The next snapshot may have to
-        // wait for a commit, and that commit may need this member.
+        // If no snapshot can be offered yet, continue with appends instead of waiting. Waiting could deadlock: the next
+        // snapshot may need a commit, and that commit may need this member's acknowledgement.
         if (progress.needsSnapshot(state.terms().baseIndex()) && offerSnapshot(output, slot, progress)) {
             return true;
         }
@@ -76,9 +77,9 @@ final class Replication {
     }
 
     /**
-     * Returns the last index that a witness may receive. This index is durable on a voter that can be the next leader. A witness with more
-     * entries than every full voter would reject all candidates. If the candidates need that witness's vote, the group would never have a
-     * leader again.
+     * Returns the last index that a witness may receive. This index is durable on a voter that can be the next leader. A witness with
+     * more entries than every full voter would deny its vote to all candidates. If a majority needs that vote, the group would never have
+     * a leader again.
      */
     private long lastIndexForWitnesses() {
         final Membership membership = tracker.membership();

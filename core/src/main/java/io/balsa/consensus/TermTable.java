@@ -21,7 +21,8 @@ public final class TermTable {
     private long baseTerm;
     private long lastIndex;
 
-    // A copy of the last run, or of the base if there is no run. Almost every lookup is for this run.
+    // A copy of the last run (range of entries with the same term), or of the base if there is no run. Almost every
+    // lookup is for this run.
     private long lastRunIndex;
     private long lastTerm;
 
@@ -149,7 +150,10 @@ public final class TermTable {
         return run < 0 || runTerms[run] == baseTerm ? 0 : firstIndexes[run];
     }
 
-    /** Returns the last index of the run that contains {@code index}. The argument must be the index of an entry in the log. */
+    /**
+     * Returns the index of the last entry that has the same term as the entry at {@code index}. The argument must be the index of an
+     * entry in the log.
+     */
     public long lastIndexOfRun(final long index) {
         if (isInLastRun(index)) {
             return lastIndex;
@@ -159,9 +163,9 @@ public final class TermTable {
     }
 
     /**
-     * Returns the highest index up to {@code index} whose term is not above {@code term}. This is the highest index at which two logs can
-     * agree. After a rejected append, the leader uses it to skip whole terms (paper, end of 5.3). The result is at least
-     * {@link #baseIndex()}.
+     * Returns the highest index up to {@code index} whose term is not above {@code term}. If another log has {@code term} at
+     * {@code index}, the two logs cannot match above the result. After a rejected append, the leader uses it to skip whole terms (paper,
+     * end of 5.3). The result is at least {@link #baseIndex()}.
      */
     public long highestIndexNotAbove(final long index, final long term) {
         long candidate = Math.min(index, lastIndex);

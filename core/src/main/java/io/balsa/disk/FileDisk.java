@@ -148,7 +148,8 @@ public final class FileDisk implements Disk {
 
     /**
      * Locks a part of the file until the channel is closed. Returns false if a conflicting lock exists. If the file system does not support
-     * locks, a shared lock counts as successful. This is safe because a process truncates a file only after it got an exclusive lock.
+     * locks, a shared lock counts as successful. This is safe because truncating a file needs an exclusive lock, which no process gets on
+     * such a file system.
      */
     private static boolean tryLock(
             final FileChannel channel, final long position, final long length, final boolean shared) {
@@ -210,8 +211,8 @@ public final class FileDisk implements Disk {
     }
 
     /**
-     * Syncs the parent directories, up to the first one that is a mount point or not writable for this user. The process cannot have
-     * created names there. Such a directory may also be unreadable, or on a file system that cannot be synced.
+     * Syncs the parent directories. Stops before a parent that is on another file system or is not writable for this user. The process
+     * cannot have created anything in such a parent, and might be unable to read or sync it.
      */
     @Override
     public void syncWayTo(final Path directory) throws IOException {

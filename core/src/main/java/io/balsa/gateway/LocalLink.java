@@ -85,7 +85,7 @@ final class LocalLink implements Link {
         }
     }
 
-    /** Of the operations that the owner waits for, returns those that are possible now. */
+    /** Returns the operations that the owner waits for and that are possible now. */
     int readyOperations() {
         final int readable = in.isReadable() ? SelectionKey.OP_READ : 0;
         final int writable = out.hasRoom() ? SelectionKey.OP_WRITE : 0;

@@ -94,8 +94,8 @@ public final class KvClient implements AutoCloseable {
     }
 
     /**
-     * Removes a key, regardless of its value. Do not release a lock this way: another client may hold it by now. Use
-     * {@link #compareAndDelete(byte[], byte[])} instead.
+     * Removes a key, regardless of its value. Do not use this method to release a lock, because another client may hold the lock by now.
+     * Use {@link #compareAndDelete(byte[], byte[])} instead.
      */
     public KvWrite delete(final byte[] key) {
         return write(request(KvRequestLayout.DELETE, 0, key, NONE));
@@ -253,7 +253,7 @@ public final class KvClient implements AutoCloseable {
         int seen = 0;
         byte @Nullable [] after = null;
         do {
-            // The remaining limit is never 0 here. The server would read 0 as "no limit".
+            // The loop ends before limit - seen reaches 0, which the server would read as "no limit".
             final KvPage page = scan(prefix, after, limit == 0 ? 0 : limit - seen, keysOnly);
             page.entries().forEach(consumer);
             seen += page.entries().size();

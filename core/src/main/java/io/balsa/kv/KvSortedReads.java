@@ -21,7 +21,7 @@ final class KvSortedReads {
 
     private final RecordCursor cursor;
 
-    /** @param number the property to sort by, if it is a number. A sort by value uses {@code value} instead */
+    /** @param number the value of the sort property, if that property is a number. A sort by value uses {@code value} instead */
     private record Candidate(long number, byte[] value, byte[] key, int length) {}
 
     KvSortedReads(final RecordCursor cursor) {

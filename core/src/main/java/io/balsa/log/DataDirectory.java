@@ -53,7 +53,7 @@ public final class DataDirectory implements AutoCloseable {
     private final StorageIdentity identity;
     /**
      * The files of {@code catchUpMark} and {@code membershipMark} stay open. All nodes write the membership mark when they apply
-     * the same log entry. If the file were opened only then, a lack of file descriptors could stop the whole cluster.
+     * the same log entry. If they opened the file at that moment, a lack of file descriptors could stop all nodes together.
      */
     private final IndexMark.Writer catchUpMark;
 
@@ -355,8 +355,8 @@ public final class DataDirectory implements AutoCloseable {
         try {
             OriginMark.prepare(disk, path, identity);
         } catch (final DiskFullException e) {
-            // A directory from an older release has no file for the log's origin (its random id) yet. On a full disk,
-            // the node starts without this file.
+            // A directory from an older release has no file for the log's origin (its random id) yet. If the disk is
+            // too full to create the file, the node starts without it.
         }
     }
 

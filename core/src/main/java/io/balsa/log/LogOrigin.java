@@ -31,7 +31,8 @@ public final class LogOrigin {
     private Origin origin;
     private boolean isCommitted;
     /**
-     * The origin in the separate file. While the log's own origin is not committed, this is the origin of the snapshot that will replace the log.
+     * The origin that is stored in its own file, outside the log. While the log's own origin is not committed, this is the origin of the
+     * snapshot that will replace the log.
      */
     private Origin noted;
     /** Whether {@link #noted} was stored for a snapshot transfer. */
@@ -44,7 +45,7 @@ public final class LogOrigin {
     /**
      * Finds the origin of a recovered log.
      *
-     * @param mark the content of the separate file
+     * @param mark the content of the file that stores the origin outside the log
      * @param keeper makes a committed origin durable
      */
     LogOrigin(
@@ -58,12 +59,12 @@ public final class LogOrigin {
         noted = kept;
         isNotedForTransfer = mark.isAwaited();
         final Origin found = firstIn(log);
-        // A compaction or a power cut may have removed the entry with the origin from the log. But if the origin came
-        // from a snapshot transfer, the log never had that entry, so no power cut removed it.
+        // A compaction or a power cut may have removed the entry with the origin from the log. Rule out a power cut if
+        // the origin was stored for a snapshot transfer, because the log never had that entry.
         final boolean mayBeGone =
                 kept.index() <= log.baseIndex() || (kept.index() > log.lastIndex() && !mark.isAwaited());
-        // The file may name the origin of a different log, for two reasons. A snapshot transfer from that log began but
-        // never ended. Or an older release, which ignores origins, replaced the log.
+        // The stored origin may belong to a different log. Either a snapshot transfer from that log began but never
+        // ended, or an older release, which ignores origins, replaced this node's log.
         final boolean isOfThisLog = kept.number() == found.number() || (!found.isKnown() && mayBeGone);
         isCommitted = kept.isKnown() && isOfThisLog;
         origin = isCommitted ? kept : found;
@@ -98,7 +99,7 @@ public final class LogOrigin {
 
     /**
      * Sets the action that runs when the node stops waiting for a snapshot of one log, and follows another log. The action must discard
-     * that snapshot. A snapshot file does not contain its origin, so it could be mistaken for a snapshot of the other log.
+     * that snapshot. A snapshot file does not contain its origin, so it could otherwise be mistaken for a snapshot of the new log.
      */
     public void beforeOtherLog(final Runnable discardSnapshot) {
         beforeOtherLog = discardSnapshot;
@@ -143,8 +144,7 @@ public final class LogOrigin {
     }
 
     /**
-     * Creates an origin if the log has none, even if deleted entries may have contained one. In all other respects, like
-     * {@link #onTermStart}.
+     * Like {@link #onTermStart}, but creates a missing origin even if deleted entries may have contained an unknown origin.
      */
     public int begin(final long index, final long term, final MutableDirectBuffer payload) {
         if (origin.isKnown() && origin.index() < index) {
@@ -200,9 +200,9 @@ public final class LogOrigin {
     }
 
     /**
-     * Handles the start of a snapshot transfer, which may replace this node's log. Stores the origin of the snapshot at once. If the
-     * process ends before the log is replaced, the node replaces the log during its next start. At that time, it cannot ask a leader for
-     * the origin.
+     * Handles the start of a snapshot transfer, which may replace this node's log. Stores the snapshot's origin at once, because the
+     * process may end before the log is replaced. The node then replaces the log at its next start, when it cannot ask a leader for the
+     * origin.
      *
      * @param leaders committed origin in the log of the leader that sends the snapshot, or {@link Origin#NONE}
      */
@@ -213,8 +213,8 @@ public final class LogOrigin {
     }
 
     /**
-     * Returns whether the origin of a member's log differs from the origin of the snapshot that this node is receiving. If the origins are
-     * equal, that member may send the same snapshot or a different one.
+     * Returns whether the origin of a member's log differs from the origin of the snapshot that this node is receiving. Equal origins
+     * mean the same log, but not necessarily the same snapshot.
      *
      * @param members committed origin of the member's log, or {@link Origin#NONE}, for which the result is false
      */
@@ -223,9 +223,9 @@ public final class LogOrigin {
     }
 
     /**
-     * Returns whether this node's entry at an index has another origin than a received snapshot. That entry may still have the same term as
-     * the snapshot, if the cluster was started twice. If the origins differ, the entries of this log must never be applied on top of the
-     * snapshot.
+     * Returns whether this node's entry at an index belongs to a different log than a received snapshot, according to their origins. That
+     * entry may still have the same term as the snapshot, if the cluster was started twice. If the origins differ, the entries of this
+     * log must never be applied on top of the snapshot.
      */
     public boolean differsFromSnapshotAt(final long index) {
         return isNotedForTransfer && isOtherThanAwaited(origin) && origin.index() <= index;

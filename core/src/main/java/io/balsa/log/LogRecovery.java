@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  *       of the last segment; {@link AppendBuffer} explains why. They are always after the last durable entry in the {@link LogManifest}.
  *       {@link TornTail} describes how they look. Recovery durably sets them to zero before new entries are appended. So no later recovery
  *       mistakes old bytes for a new entry.
- *   <li>Damage: everything else, such as an invalid acknowledged entry, a missing segment or a segment of another node. A cut at the damage
- *       would silently remove acknowledged entries. So nothing is changed, and the node does not start.
+ *   <li>Damage: everything else, such as an invalid acknowledged entry, a missing segment or a segment of another node. Truncating the
+ *       log at the damage would silently remove acknowledged entries. So nothing is changed, and the node does not start.
  * </ul>
  *
  * <p>Recovery also completes changes that a crash interrupted: a cut, and the removal of files before the first segment.
@@ -44,7 +44,7 @@ final class LogRecovery {
     private final OpenSegments open;
     /**
      * Holds the segment that is being read; {@code previousImage} holds the segment before it. Recovery detects an error at the end of a
-     * segment only after it has read the next segment. It then still needs the previous image.
+     * segment only after it has read the next segment. So recovery keeps the bytes of both segments.
      */
     private SegmentImage image = new SegmentImage();
 
@@ -102,7 +102,7 @@ final class LogRecovery {
         if (!disk.isDirectory(directory)) {
             throw Damage.missing(directory, "nothing");
         }
-        // A killed process may have left file names that are not durable yet. Sync them before the manifest refers to
+        // A killed process may have created files without syncing the directory. Sync it before the manifest refers to
         // these files.
         disk.syncDirectory(directory);
         final LogManifest read = LogManifest.open(disk, directory, identity);
@@ -115,8 +115,8 @@ final class LogRecovery {
         cutTornTail(last);
         roomToOverwrite = newRoomToOverwrite();
         read.recovered(last.sequence() + (spare == null ? 0 : 1), lastIndex);
-        // Delete the files that do not belong to the log only now, after the manifest was synced. Before that, a power
-        // cut could have restored an older manifest that needs them.
+        // Delete leftover files only after the manifest was synced. Otherwise a power cut could bring back an older
+        // manifest that needs them.
         leftovers.remove(directory.resolve(SegmentLayout.keptName(last.sequence() + 1)));
         for (final Path leftover : leftovers) {
             disk.delete(leftover);
@@ -214,7 +214,10 @@ final class LogRecovery {
         return segment;
     }
 
-    /** Handles a segment without a header. It is the spare, or the first segment of an empty log. */
+    /**
+     * Handles a segment without a header. It is the spare (the file prepared for the next segment), or the first segment of an empty
+     * log.
+     */
     private void takeSpare(final LogSegment segment, final boolean only) {
         if (only) {
             spare = null;
@@ -259,7 +262,7 @@ final class LogRecovery {
         segments.add(segment);
     }
 
-    /** Checks that the entries of a segment reach the first entry of the next segment. */
+    /** Checks that no entry is missing between this segment and the next segment. */
     private void checkComplete(final LogSegment segment, final SegmentHeader following) {
         if (following.firstIndex() > lastIndex + 1) {
             throw Damage.at(
@@ -283,21 +286,21 @@ final class LogRecovery {
             final LogManifest read, final LogSegment segment, final SuffixCut cut, final List<Path> later)
             throws IOException {
         durableIndex = Math.min(durableIndex, cut.fromIndex() - 1);
-        // Write the record of the cut again: it may exist only in the page cache.
+        // Write the record that announces the cut (truncation) again: it may exist only in the page cache.
         cut.begin(segment);
         read.cut(segment.sequence(), cut.fromIndex() - 1);
         for (int i = later.size() - 1; i > 0; i--) {
             disk.delete(later.get(i));
         }
         if (!later.isEmpty()) {
-            // Keep the first file after the cut segment, for use as the spare: the cut segment may be nearly full, and
-            // the disk may have no space for a new file.
+            // Keep the first file after the truncated segment as the spare (the next segment's file): the truncated
+            // segment may be nearly full, and the disk may have no space for a new file.
             SuffixCut.keepOrDelete(
                     disk, later.get(0), directory.resolve(SegmentLayout.keptName(segment.sequence() + 1)));
         }
         disk.syncDirectory(directory);
-        // Overwrite the rest of the file with zeroes, even where it already reads as zero. Those zeroes may be only in
-        // the page cache, if an earlier sync failed.
+        // Overwrite the rest of the file with zeroes, even where it already reads as zero. After a failed sync, the
+        // page cache may show zeroes that are not on the disk.
         cut.finish(segment, segment.capacity());
     }
 

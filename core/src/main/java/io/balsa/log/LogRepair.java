@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Replace each damaged segment with a new file that has the remaining entries, or is empty. Then update the manifest.
  * </ol>
  *
- * <p>Damaged files are never written to. If the disk cannot read a page, the page stays unreadable until the whole page is overwritten. The
- * log often writes only a part of a page, which would not make that page readable again.
+ * <p>Damaged files are never written to. If the disk cannot read a page, the page stays unreadable until the whole page is overwritten.
+ * The log often writes only a part of a page, so it could not use such a page again.
  *
  * <p>After a crash during the repair, the log is still damaged, and the repair must run again. The mark never decreases, and moved files
  * stay where they are.
@@ -206,8 +206,8 @@ public final class LogRepair {
     /** Returns the highest index that the node may have acknowledged, according to the manifest and the entries. */
     static long highestIndex(final Disk disk, final LogInspection inspection) throws IOException {
         long highest = Math.max(inspection.durableIndex(), inspection.baseIndex());
-        // Ignore indexes that are too high for this segment: they come from payloads that look like frames. If the
-        // start of the log is unknown, the first index of a segment is unknown, too.
+        // Track the highest index that a segment can contain. A higher index comes from a payload that only looks like
+        // a frame. If the manifest is damaged, there is no such bound at first.
         long most = inspection.manifestDamage() == null ? inspection.baseIndex() : Long.MAX_VALUE;
         for (final SegmentReport segment : inspection.segments()) {
             most = segment.firstIndex() > 0 ? segment.lastIndex() : most;
@@ -261,8 +261,8 @@ public final class LogRepair {
 
     /** Moves the segment files whose numbers are in the given range out of the log. */
     private void move(final long from, final long untilExclusive, final Path removedTo) throws IOException {
-        // Move all files, not only the inspected ones. An interrupted cut may have left files that no longer belong to
-        // the log.
+        // Move all files, not only the inspected ones. An interrupted truncation may have left files that no longer
+        // belong to the log.
         final List<Path> files = new ArrayList<>();
         for (final Path file : disk.list(directory)) {
             final long sequence = SegmentLayout.sequence(file.getFileName().toString());
@@ -301,7 +301,8 @@ public final class LogRepair {
             source.read(SegmentLayout.HEADER_OFFSET, record.bytes());
             final SegmentHeader header =
                     SegmentHeader.decode(record, file, identity, damaged.sequence(), damaged.capacityBytes());
-            // Use the whole file length as the capacity. The old file had a smaller capacity if it was a reused file.
+            // Use the whole file length as the capacity. A reused file had a smaller capacity, because it ended with
+            // the checksums of its old sectors.
             new SegmentHeader(identity, damaged.sequence(), header.firstIndex(), header.previousTerm(), length)
                     .encode(record);
             final ByteBuffer entries =

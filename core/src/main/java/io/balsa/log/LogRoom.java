@@ -14,7 +14,7 @@ import io.balsa.disk.RoomToOverwrite;
 final class LogRoom {
     /**
      * Minimum number of bytes that a segment reserves for the entries with which new leaders start their terms. This reserve lets a cluster
-     * with full disks elect a leader. The reserve in a segment of the default size is enough for 32,768 elections.
+     * with full disks elect a leader. A segment of the default size reserves more than this minimum: enough for 32,768 elections.
      */
     private static final int LEAST_RESERVED_BYTES = 4096;
 
@@ -32,7 +32,7 @@ final class LogRoom {
     private final RoomToOverwrite roomToOverwrite;
 
     /**
-     * Creates an object for one log.
+     * Creates the check for one log.
      *
      * @param flush writes the waiting frames. It runs before another file is created, because only the last file may be without a header
      */
@@ -54,7 +54,10 @@ final class LogRoom {
                 && (tail.room() - reservedBytes >= frameBytes || hasSpare(frameBytes + LEAST_RESERVED_BYTES));
     }
 
-    /** Returns whether the next segment's file is ready. A reset needs this file as the first segment of the new log. May create a file. */
+    /**
+     * Returns whether the next segment's file is ready. When the log is replaced by an empty log, this file becomes its first segment.
+     * May create a file.
+     */
     boolean isForNewLog() {
         return hasSpare(0);
     }

@@ -2,7 +2,8 @@ package io.balsa.log;
 
 /**
  * Remembers the start and the end of the last range returned by {@link SegmentedLog#map}. The leader asks for the same range for each
- * follower that is up to date, and then for the entries after that range. So almost no request needs a search. Threading: the appender.
+ * follower that is up to date, and then for the entries after that range. So the log rarely has to search for the offset of an entry.
+ * Threading: the appender.
  */
 final class MapCache {
     /** Result of a lookup if the cache does not have the offset. */

@@ -63,8 +63,8 @@ public record NewestSnapshot(long index, long term) {
     }
 
     /**
-     * Removes all segments except the last one, to free space. First removes the entries from the snapshot's index on. Otherwise a gap
-     * could remain between the snapshot and the rest of the log. After a crash, {@link #join} would reject that gap.
+     * Removes all segments except the last one, to free space. Before that, truncates the log at the snapshot's index. Otherwise the
+     * remaining segment could start after the snapshot, and {@link #join} would reject that gap after a crash.
      */
     private void dropSegments(final SegmentedLog log) {
         dropFrom(Math.max(index, log.firstIndex()), log);

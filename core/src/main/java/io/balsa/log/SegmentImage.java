@@ -37,7 +37,8 @@ final class SegmentImage implements AutoCloseable {
     /** Reads the first {@code length} bytes of a file and returns the segment in them. */
     DirectBuffer read(final DiskFile source, final int length) throws IOException {
         reserve(length);
-        // Read into a heap buffer in small steps: Java allocates a temporary direct buffer as long as each read.
+        // Read into a heap buffer in small steps: for each read, Java allocates a temporary direct buffer of the same
+        // size.
         final int step = bytes.isDirect() ? length : HEAP_STEP_BYTES;
         for (int from = 0; from < length; from += step) {
             source.read(from, bytes.clear().limit(Math.min(length, from + step)).position(from));
@@ -80,7 +81,8 @@ final class SegmentImage implements AutoCloseable {
         try {
             return ByteBuffer.allocate(length);
         } catch (final OutOfMemoryError e) {
-            // Replace the error with an exception: the failed allocation has not harmed the rest of the process.
+            // Throw an exception instead of the OutOfMemoryError: only this allocation has failed, and the process can
+            // continue.
             throw new StorageException(
                     "too little direct memory to read a log segment: bytes=" + length
                             + "; start Java with a higher -XX:MaxDirectMemorySize, at least three times that much",
@@ -92,7 +94,10 @@ final class SegmentImage implements AutoCloseable {
         return buffer.capacity() < file.capacity();
     }
 
-    /** Sets the sectors that still have their old content to zero. Starts at {@code from}, the end of the entries. */
+    /**
+     * Zeroes the sectors in the buffer that still hold data from an earlier use of the file. Starts at {@code from}, the end of the
+     * entries.
+     */
     void zeroStale(final int from) {
         if (!isReused()) {
             return;

@@ -25,11 +25,11 @@
  * names a new, empty segment as the first one. If the manifest is lost, the newest snapshot shows which segments belong to the log
  * ({@link io.balsa.log.NewestSnapshot}).
  *
- * <p>A new file is expensive, because it must first be filled with zeroes. From these zeroes, recovery knows which sectors were never
+ * <p>A new file is expensive, because it must first be filled with zeroes. Recovery needs the zeroes to recognize sectors that were never
  * written. To avoid the cost of the zeroes, the log reuses old files without clearing them. It stores checksums of their old sectors
- * instead ({@link io.balsa.log.StaleSectors}), which need one byte for each 128 bytes. For recovery, {@link io.balsa.log.SegmentImage}
- * returns each unchanged sector as zeroes. An old entry has a lower index, so it cannot be mistaken for a new entry. Other readers never
- * see the old bytes, because they stop at the end of the written entries.
+ * instead ({@link io.balsa.log.StaleSectors}). The checksums need 1/128 of the file's size. For recovery,
+ * {@link io.balsa.log.SegmentImage} returns each unchanged sector as zeroes. An old entry has a lower index, so it cannot be mistaken for
+ * a new entry. Other readers never see the old bytes, because they stop at the end of the written entries.
  *
  * <p>Segments have the configured size. A segment is longer if a single message or entry needs more room. This can happen because other
  * nodes may allow longer entries or messages. If the next segment cannot be created, the log tries again later. A typical cause is a full
@@ -71,18 +71,18 @@
  * would not write them.
  *
  * <p>The manifest is updated after each sync, before the sync is reported. The update is a single write to memory that is shared with the
- * page cache ({@link io.balsa.disk.DiskWord}). A {@code write} system call for the manifest would delay the next sync. Syncing the manifest
- * each time would double the number of syncs.
+ * page cache ({@link io.balsa.disk.DiskWord}). The alternatives are slower: a {@code write} system call would delay the next sync, and
+ * syncing the manifest each time would double the number of syncs.
  *
  * <h2>How bytes reach the disk</h2>
  *
- * <p>The log writes with {@code pwrite} into the page cache, and syncs with {@code fdatasync}. It only overwrites parts of a file that were
- * written before. The benchmark {@code WriteWayBenchmark} compares this method with two alternatives:
+ * <p>The log writes with {@code pwrite} into the page cache, and syncs with {@code fdatasync}. Entries never extend a file; they only
+ * overwrite bytes that were written before. The benchmark {@code WriteWayBenchmark} compares this method with two alternatives:
  *
  * <ul>
  *   <li>A mapping with {@code msync} is much slower. It also reports a full or broken disk only later, as an {@code InternalError}.
- *   <li>Direct writes are slightly faster for small syncs, but not for larger ones. They write the last block again with every batch. They
- *       also bypass the page cache, from which the node sends entries to followers and applies commands.
+ *   <li>Direct writes are slightly faster for small syncs, but not for larger ones. Direct writes must write the last block again with
+ *       every batch. They also bypass the page cache, from which the node sends entries to followers and applies commands.
  * </ul>
  *
  * <h2>What recovery can and cannot detect</h2>

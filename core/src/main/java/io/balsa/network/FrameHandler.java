@@ -24,7 +24,7 @@ public interface FrameHandler {
      * @param templateId type of the message
      */
     default void onPartReceived(final int fromPeerId, final int templateId) {
-        // Optional: only needed to distinguish a peer that is sending from a silent one.
+        // Override this method only to distinguish a peer that is still sending from a silent peer.
     }
 
     /**

@@ -61,7 +61,7 @@ public final class PeerDispatcher implements FrameHandler {
     private final int groupId;
     private final NetworkCounters counters;
 
-    /** One per peer, because a checksum calculator allocates memory when its buffer changes. */
+    /** Each peer has its own instance, because a checksum calculator allocates memory when its buffer changes. */
     private final Int2ObjectHashMap<FrameChecksum> checksums = new Int2ObjectHashMap<>();
 
     private final VoteRequestDecoder voteRequest = new VoteRequestDecoder();
@@ -318,8 +318,8 @@ public final class PeerDispatcher implements FrameHandler {
         if (PeerMessage.isOutOfRange(term, commitIndex, readRound)) {
             return "number out of range";
         }
-        // If the logs have different origins (random ids), this node may have a different entry with the same index and
-        // term as the leader's. It must not commit that entry.
+        // If the logs have different origins (random ids), this node's entry may differ from the leader's entry
+        // although index and term are equal. The node must not commit that entry.
         if (origins.mayFollow(from, term, commitIndex, term)) {
             raft.onHeartbeat(from, term, commitIndex, readRound);
         }
@@ -350,8 +350,8 @@ public final class PeerDispatcher implements FrameHandler {
                 || PeerMessage.isOutOfRange(priority, commitIndex, commitTerm)) {
             return "number out of range";
         }
-        // If the sender lacks an entry that is committed on this node, the sender's log counts as empty, whatever its
-        // length. The sender's term is still used as usual.
+        // If the sender lacks an entry that is committed on this node, treat the sender's log as empty, so that it gets
+        // no vote. Still handle the sender's term as usual.
         final boolean isBehind = origins.isBehind(from);
         raft.onVoteRequest(
                 from,

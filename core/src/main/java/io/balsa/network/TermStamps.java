@@ -16,19 +16,18 @@ import org.agrona.MutableDirectBuffer;
  * Detects a term that had two leaders, and removes the entries of the leader that the cluster has not followed.
  *
  * <p>A node with an old copy of its disk has forgotten its newest votes. So it can vote a second time in a term. Together with nodes that
- * have not voted in that term, it can elect a second leader. No rule can prevent this. To these nodes, the situation looks like a normal
- * restart while the other nodes are down, and then an election must be possible. After a term with two leaders, two logs have different
- * entries with the same index and term. Raft treats these entries as equal.
+ * have not voted in that term, it can elect a second leader. No rule can prevent this. These nodes cannot distinguish the situation from
+ * a normal restart while the other nodes are down, in which Raft must allow an election. After a term with two leaders, two logs have
+ * different entries with the same index and term. Raft treats these entries as equal.
  *
  * <p>So the first entry of each term contains a random number, the stamp of the term. It also repeats the stamp of the previous term
  * ({@link TermStart}). A follower must store the first entry of its leader's term before the leader can count that follower for a commit.
  * When the follower receives this entry, it compares both stamps with its own log. If the stamp of the current term differs, the current
  * term has two leaders. If the repeated stamp differs, the previous term had two leaders.
  *
- * <p>A stamp is not compared if a leader with an older release started the term, or if a log no longer has the entry.
- * If the entry is damaged but committed, it counts as missing, because the node may never need it again. If the entry
- * is damaged and not committed, the node stops. If it continued, it could receive entries from one leader and
- * acknowledge them to the other leader.
+ * <p>A stamp is not compared if a leader with an older release started the term, or if a log no longer has the term's first entry. If
+ * that entry is damaged but committed, it counts as missing, because the node may never need it again. If the entry is damaged and not
+ * committed, the node stops. If it continued, it could receive entries from one leader and acknowledge them to the other leader.
  *
  * <p>Threading: the consensus duty cycle. Reads the log only at the start of a term.
  */
@@ -44,8 +43,8 @@ public final class TermStamps {
     private long reportedDamageIndex;
 
     /**
-     * Creates the stamps of a process. The stamp that this node writes as leader is derived from the random seed of the core. So this seed
-     * must be random, and must change with each restart.
+     * Chooses the stamp that this node writes as leader. The stamp is derived from the random seed of the core. So this seed must be
+     * random, and must change with each restart.
      */
     public TermStamps(final Raft raft, final LogStore log) {
         this.raft = raft;
@@ -70,7 +69,8 @@ public final class TermStamps {
     }
 
     /**
-     * Compares the first entry of an append with the log, and removes the entries of a term whose stamp differs.
+     * Compares the stamps in the first entry of an append with the stamps in this node's log. If a term's stamp differs, removes the
+     * entries of that term.
      *
      * @param term term of the leader
      * @param prevTerm term of the preceding entry in the leader's log
@@ -97,8 +97,8 @@ public final class TermStamps {
     }
 
     /**
-     * Returns the index of a term's first entry, if the log has this term at the given index but with a different
-     * stamp. Otherwise returns 0.
+     * Checks whether the log has {@code term} at {@code index}, but with a different stamp. If so, returns the index of the term's first
+     * entry; otherwise returns 0.
      */
     private long startIfOther(final long index, final long term, final char stamp) {
         final long start = stamp == TermStart.NO_STAMP ? 0 : status.termStartIndex(index, term);

@@ -14,7 +14,8 @@ public interface Arrivals {
     int poll();
 
     /**
-     * Announces that the next call is {@link #await}. After this, the caller must check once more whether other threads have work for it.
+     * Announces that this thread will call {@link #await} next. After this, the caller must check once more whether other threads have
+     * work for it.
      */
     void prepareToWait();
 

@@ -8,12 +8,12 @@ import io.balsa.consensus.membership.Membership;
  * because its disk is full, or it is loading a received snapshot.
  *
  * <p>The leader does not know which other nodes have the same problem. So it asks the voters in turn. The chosen voter becomes leader as
- * soon as it has all entries. The leadership may return to this node while its disk is still full. The node then stays leader for some
- * minutes. So if all disks are full, there are only a few elections. When other nodes have space again, one of them becomes leader.
+ * soon as it has all entries. The leadership may return to this node while its disk is still full. The node then waits some minutes
+ * before it asks again. This keeps elections rare if all disks are full. When other nodes have space again, one of them becomes leader.
  *
- * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. So a preferred
- * leader does not wait for minutes, but soon transfers the leadership again. Each time the leadership returns, the node waits longer before
- * the next transfer.
+ * <p>A preferred leader gets the leadership back even if it is the only node with a full disk, see {@link PreferredLeader}. For a
+ * preferred leader, the return does not show that the other disks are full, so it soon transfers the leadership again. Each time the
+ * leadership returns, the node waits longer before the next transfer.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -28,8 +28,8 @@ final class ImpairedLeader {
     private final int ticksBetween;
     private final int firstKeepTicks;
     /**
-     * Length of the next pause, in ticks. A pause begins when this node loses leadership while its disk is full. If the node becomes leader
-     * again during the pause, it starts no transfer until the pause ends.
+     * Length of the next pause in leadership transfers, in ticks. A pause begins when this node loses leadership while its disk is full.
+     * If the node becomes leader again during the pause, it starts no transfer until the pause ends.
      */
     private int keepTicks;
 
@@ -38,7 +38,7 @@ final class ImpairedLeader {
     private boolean wasLeading;
 
     /**
-     * Creates the check.
+     * Creates the instance for one node.
      *
      * @param ticksBetween number of ticks after which a leadership transfer counts as failed
      * @param isPreferred whether this node is a preferred leader

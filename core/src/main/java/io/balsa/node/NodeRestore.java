@@ -24,9 +24,9 @@ import java.util.function.LongConsumer;
  * other in the handshake. Otherwise the old nodes could replace the restored state, or the restored node could replace newer data of the
  * old cluster.
  *
- * <p>The snapshot is written first. So after a crash, the directory contains the state of the backup or nothing. Several nodes with empty
- * directories could elect a leader, and overwrite the restored data. To prevent this, the caller must first create the directories of all
- * nodes in a temporary place. It then moves them to their final place.
+ * <p>The snapshot is written first. So after a crash, the directory contains the state of the backup or nothing. But a crash can leave
+ * other nodes with empty directories. These nodes could elect a leader and overwrite the restored data. To prevent this, the caller must
+ * first create the directories of all nodes in a temporary place. It then moves them to their final place.
  *
  * <p>Threading: stateless; does blocking disk I/O.
  */

@@ -96,7 +96,7 @@ public enum NodeSetting {
     /**
      * Size of the log at which a snapshot is taken, even if {@link #SNAPSHOT_ENTRIES} is not reached. This limit keeps the log short if
      * entries are large, so the node restarts faster. The size is counted in whole segments. If the last snapshot is larger than this
-     * value, the limit is the size of that snapshot.
+     * value, the snapshot's size is used as the limit instead.
      */
     SNAPSHOT_LOG_BYTES(
             "snapshot.log.bytes",
@@ -105,8 +105,8 @@ public enum NodeSetting {
             1L << 50,
             "bytes of log between snapshots, or the size of the last snapshot if that is larger"),
     /**
-     * Number of entries that the log keeps although all snapshots of the node already contain their effect. A follower that is further
-     * behind may get a snapshot instead.
+     * Number of entries that the log keeps before the node's oldest snapshot, for followers that are behind. A follower that needs even
+     * older entries may get a snapshot instead.
      */
     LOG_TAIL_ENTRIES(
             "log.tail.entries",
@@ -137,7 +137,7 @@ public enum NodeSetting {
     ARCHIVE_BYTES("archive.bytes", 16L << 30, 1 << 20, 1L << 50, "bytes to keep in archive.dir"),
     /**
      * A leader steps down if one sync takes longer than this, in milliseconds. 0: no limit. Commits also wait for the syncs of the
-     * followers. So if the followers store no entries for this time plus two election timeouts, the leader looks for a successor.
+     * followers. So the leader tries to transfer leadership if the followers store no entries for this time plus two election timeouts.
      */
     SYNC_STALL_MS(
             "sync.stall.ms", 5_000, 0, 3_600_000, "milliseconds that one sync may take before a leader steps down"),
@@ -154,7 +154,7 @@ public enum NodeSetting {
             "entries applied between comparisons of the members' states, 0 for none"),
     /**
      * Longest time for which {@link StateMachine#stateHash} may block the node, in milliseconds. If the hash takes longer, the node does
-     * not compare its state. 0: the node uses only {@link StateMachine#quickHash}.
+     * not compare its state with that of the other members. 0: the node uses only {@link StateMachine#quickHash}.
      */
     STATE_COMPARE_PAUSE_MS(
             "state.compare.pause.ms",
@@ -277,7 +277,10 @@ public enum NodeSetting {
         return value;
     }
 
-    /** Returns whether a user could read the suffix {@code m} as minutes. In Balsa, this suffix multiplies by 1024 * 1024. */
+    /**
+     * Returns whether a user could mean minutes by the suffix {@code m} in this setting. In Balsa, this suffix multiplies the number by
+     * {@code 1024 * 1024}.
+     */
     private boolean isAmbiguous(final int shift) {
         return shift == 20 && (key.endsWith(".ms") || key.endsWith(".us"));
     }

@@ -44,9 +44,9 @@ final class PeerExchange {
     }
 
     void tick() {
-        // Report a higher index only when the term is durable. Otherwise, after a crash, a leader of an older term
-        // could replace entries that this node has reported. This node would then be told that it has lost them, and
-        // would not vote.
+        // Report a higher log index to the peers only when the current term is durable. Otherwise, after a crash, a
+        // leader of an older term could replace entries that this node has reported. This node would then be told that
+        // it has lost them, and would not vote.
         if (raft.status().isHardStateDurable()) {
             durablyCommittedIndex = Math.min(raft.commitIndex(), raft.status().persistedIndex());
         }

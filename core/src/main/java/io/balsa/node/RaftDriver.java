@@ -23,7 +23,7 @@ final class RaftDriver {
     }
 
     /**
-     * Handles a tick. A leader also catches up on the ticks that it missed, up to the length of one heartbeat interval. Without this, its
+     * Handles a tick. A leader also runs the ticks that it missed, but at most one heartbeat interval of them. Without this, its
      * heartbeats would be late when cycles are long, or after a pause.
      */
     void tick(final long nowNs, final long missedTicks) {
@@ -41,7 +41,7 @@ final class RaftDriver {
      * <ul>
      *   <li>If this node might lose leadership, the listeners are notified. This comes first because an outgoing message may help to elect
      *       another node.
-     *   <li>If this node is allowed to vote again, the record that it has lost acknowledged entries is removed from its disk. This comes
+     *   <li>If this node has regained its lost entries and may vote again, the record of the loss is removed from its disk. This comes
      *       first because an outgoing message may tell the leader that this node has all entries. The cluster may then need this node's
      *       vote, even after a crash.
      * </ul>

@@ -44,7 +44,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     private static final int SNAPSHOT_TIMEOUT_MS = 5_000;
     /** Pause between two attempts to start a thread. */
     private static final long RETRY_NS = 100_000_000L;
-    /** Close timeout for threads that must never be interrupted: an interrupt would close the file that they write or sync. */
+    /** Makes closing wait for a thread without ever interrupting it. An interrupt would close the file that the thread writes or syncs. */
     private static final int NO_TIMEOUT = 0;
 
     private final NodeConfig config;
@@ -174,8 +174,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * <p>The future completes like that of {@link io.balsa.client.BalsaClient#commandAsync}, on one thread that all commands and queries of
      * this object share. A {@linkplain io.balsa.client.BalsaClient#of separate client} has its own thread and also offers blocking calls.
      *
-     * <p>Do not call this method from the state machine. Every node applies every command, also after a restart, so the new command would
-     * be submitted many times.
+     * <p>Do not call this method from the state machine. The state machine runs on every node and replays commands after a restart, so it
+     * would submit the new command many times.
      *
      * @param command the command; copied before the call returns
      * @return completes with the response of the state machine
@@ -191,7 +191,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
 
     /**
      * Like {@link #query(byte[])}, but the caller chooses how fresh the answer must be. This node itself answers local queries, even if it
-     * is not the leader or there is no leader. These queries see all entries up to {@link #appliedIndex}.
+     * is not the leader or there is no leader. Local queries see all entries up to {@link #appliedIndex}.
      */
     public CompletableFuture<byte[]> query(final byte[] query, final ReadMode mode) {
         return ownClient.get().queryAsync(query, mode);
@@ -242,7 +242,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         return invokedAgents().invoke();
     }
 
-    /** Returns the agents, for callers that run them separately. */
+    /** Returns the node's agents, so that the caller can run each of them itself. Only for the threading mode INVOKER. */
     InvokedAgents invokedAgents() {
         if (invokedAgents == null) {
             throw new IllegalStateException("the node's own thread runs its duty cycle: threadingMode="
@@ -271,19 +271,19 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
      * and the same {@link NodeConfig#firstMembers} as the others. {@link io.balsa.client.ClusterChange#join} provides its id and settings.
      *
      * <p>When the future is complete, a majority of the new voters knows that the change is committed. Nodes that are no longer voters may
-     * then be closed, including this one. The remaining voters will have a leader as long as a majority of them runs. New voters already
-     * have the whole log if they are needed for that majority.
+     * then be closed, including this one. The remaining voters will have a leader as long as a majority of them runs. If that majority
+     * needs new voters, they have the whole log by then.
      *
      * <p>A new voter is a learner until it has the whole log. The change is rejected if the new voter is disconnected for an election
      * timeout, or stores nothing for several election timeouts. That node may then stay a learner.
      *
-     * <p>The removal of a voter is rejected if the remaining connected voters would not be a majority. A node that lost its disk does
-     * not count until it has the log again. The request waits some seconds for such a node.
+     * <p>The removal of a voter is rejected if the remaining connected voters would not be a majority. A node that lost its disk does not
+     * count until it has the log again. The request waits some seconds for that node to catch up.
      *
      * @return completes on the thread of the duty cycle, with the new membership, after the change has taken effect. If the leader ends a
      *     joint membership by itself, the future completes after that. On failure, completes with a {@link ChangeException}
-     * @throws IllegalArgumentException if this node has no address for a new node. A voter that no member can reach could block all
-     *     commits, even its own removal
+     * @throws IllegalArgumentException if this node has no address for a new node. An unreachable voter could block all commits,
+     *     including the commit of its own removal
      */
     public CompletableFuture<Membership> changeMembership(final MembershipChange change) {
         final CompletableFuture<Membership> done = parts.adminRequests().changeMembership(change);
@@ -424,8 +424,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Starts the thread that calls the fatal error policy. On one of the node's threads, the call could deadlock: the policy may end the
-     * process, and a shutdown hook then closes the node and waits for the node's threads.
+     * Starts the thread that calls the fatal error policy. Calling the policy on one of the node's own threads could deadlock: the policy
+     * may end the process, and a shutdown hook then closes the node and waits for the node's threads.
      */
     private void tellFailureOnAnotherThread() {
         boolean isStarted = false;
@@ -434,8 +434,8 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
                 threads.create(this::tellFailure, "balsa-failure-").start();
                 isStarted = true;
             } catch (final OutOfMemoryError e) {
-                // The system has no thread or no memory left, and the node may have failed for the same reason. Release
-                // the callers of awaitStop(), so that they can end the process.
+                // No thread can be started to call the policy, perhaps for the same reason that made the node fail.
+                // Release the callers of awaitStop(), so that they can end the process.
                 if (!closing) {
                     stopped.countDown();
                 }

@@ -43,8 +43,8 @@
  *
  * <h2>Full disk</h2>
  *
- * <p>The log can be compacted only after a new snapshot. So a node takes a snapshot while the disk still has space for it. The log must
- * leave this space free ({@code SnapshotSpace}).
+ * <p>The log can be compacted only after a new snapshot. So a node takes a snapshot while the disk still has space for it. New log
+ * segments must not use the space that the next snapshot needs ({@code SnapshotSpace}).
  *
  * <p>The node allocates disk space before it needs it. If a leader has no space for the next log segment, it rejects writes but still
  * answers queries. It also asks another node, which may have space, to become leader. A follower without space ignores appends, and the
@@ -52,10 +52,10 @@
  * that need the missing entries, and clients then ask another node ({@code StrandedReads}).
  *
  * <p>If a majority has no space, a leader with space cannot commit its writes. After some time, the leader transfers leadership to another
- * node ({@code StuckCommits}). It chooses a node whose entries are all stored by a majority. If there is no such node, the leader keeps its
- * role and rejects writes. With an even number of voters, there may be no such node even if all nodes run. If the nodes then restart, the
- * new leader cannot confirm queries until there is space. After some seconds, the nodes reject all queries except those that ask for a
- * local read ({@code StrandedReads}).
+ * node ({@code StuckCommits}). It chooses a node that has exactly the entries that a majority stores. If there is no such node, the
+ * leader keeps its role and rejects writes. With an even number of voters, there may be no such node even if all nodes run. If the nodes
+ * then restart, the new leader cannot confirm queries until there is space. After some seconds, the nodes reject all queries except those
+ * that ask for a local read ({@code StrandedReads}).
  *
  * <h2>Addresses</h2>
  *
@@ -91,7 +91,7 @@
  *   <li>{@code PeerIndexes} stores the highest committed index that each other member has reported. {@code PeerReports} sends this index back to
  *       the member on each new connection, before any vote request.
  *   <li>{@code FirstElection} gives the other members time to connect before a node without data starts an election. This matters if
- *       members were added later: nodes with emptied disks can then be a majority of the initial members.
+ *       members were added later: nodes with emptied disks can then be a majority of the initial members, and could start a new log.
  * </ul>
  *
  * <h2>Two logs of one cluster</h2>
@@ -109,9 +109,9 @@
  *       result is the same as with an old copy.
  *   <li>A node uses an older version of the peer protocol. While such nodes run, nodes with different logs may follow the same leader, and
  *       their data may then differ.
- *   <li>A log has no origin, for example after the upgrade of an old cluster. The next leader that supports origins adds an origin. If the
- *       first entries are already deleted, or if disks are full, the leader must wait. It then adds the origin only when all members are
- *       connected, support origins and have disk space.
+ *   <li>A log has no origin, for example after the upgrade of an old cluster. The next leader that supports origins adds an origin. If
+ *       the first entries are already deleted, or if disks are full, the leader adds the origin later: when all members are connected,
+ *       support origins and have disk space.
  *   <li>A client learns the origin only when it connects to a leader. If the log had no origin at that time, the client has learned none.
  *       The client then keeps its session even after all nodes were emptied. If a client has learned an origin and a new leader reports a
  *       different one, the client opens a new session.

@@ -118,7 +118,7 @@ public final class SnapshotCopy {
             disk.syncDirectory(dataDirectory);
             final SnapshotHead old = reader.head();
             // Always store a limit for the size of responses. All members of the new cluster then use this limit,
-            // instead of the limit in their own settings.
+            // even if their own settings differ.
             final int limit = old.maxResponseBytes() == 0 ? SessionOpenPayload.FIRST_LIMIT : old.maxResponseBytes();
             final SnapshotHead head = new SnapshotHead(owner, 1, old.index(), old.term(), membership, old.chunkLength())
                     .with(limit, old.commandVersion());
@@ -139,8 +139,8 @@ public final class SnapshotCopy {
         requireFree(disk, to);
         final Path unfinished = to.resolveSibling(SnapshotNames.nameOf(to) + UNFINISHED);
         if (disk.isTaken(unfinished)) {
-            // Do not delete the existing file: another process may still be writing it. That process would then rename
-            // our new file instead of its own.
+            // Do not replace the existing file: another process may still be writing it. When that process finishes, it
+            // would rename this process's incomplete copy instead of its own.
             throw new StorageException("an unfinished copy already exists: file=" + unfinished
                     + "; delete it unless another copy to this name is still running, or choose another name");
         }
@@ -151,8 +151,8 @@ public final class SnapshotCopy {
                 made = true;
                 writeParts(reader, head, file, progress);
             }
-            // Report 0 bytes of progress, because these bytes were already reported during the copy. The progress calls
-            // still let the caller do other work between chunks.
+            // Report 0 bytes of progress, because these bytes were already reported during the copy. Still call
+            // progress, so that the caller can do other work between chunks.
             verify(disk, unfinished, bytes -> progress.accept(0));
             requireFree(disk, to);
             disk.rename(unfinished, to);

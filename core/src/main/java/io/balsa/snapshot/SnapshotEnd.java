@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param index log index of the snapshot
  * @param term log term of the snapshot
  * @param chunkCount number of chunks between head and end
- * @param checksum checksum of the checksums of head and chunks, see {@link ChecksumChain}
+ * @param checksum combined checksum of the head and all chunks, see {@link ChecksumChain}
  * @param contentLength length of the state in all chunks, in bytes
  */
 record SnapshotEnd(long index, long term, int chunkCount, int checksum, long contentLength) {

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * transfer of another snapshot starts. {@link #begin} with the same id continues after the last valid part.
  *
  * <p>At most two such files are kept. A file is deleted when the transfer of a snapshot completes, when the node has a newer snapshot, or
- * when the file is too old ({@link #longestBegun}). When a third snapshot begins, the shorter of the two existing files is deleted. A file
- * is also deleted when another snapshot needs its space. A file uses disk space only for received and checked bytes, not for the length
- * that the sender announces.
+ * when the index of the file's snapshot is too low ({@link #longestBegun}). When a third snapshot begins, the shorter of the two existing
+ * files is deleted. A file is also deleted when another snapshot needs its space. A file uses disk space only for received and checked
+ * bytes, not for the length that the sender announces.
  *
  * <p>Threading: one thread, which does blocking disk I/O. So it must not be the consensus thread. Ownership: buffers are borrowed for the
  * call.
@@ -124,7 +124,7 @@ public final class SnapshotReceiver implements AutoCloseable {
     }
 
     /**
-     * Finds the incomplete snapshot with the most received bytes. Deletes the files of snapshots that are too old.
+     * Finds the incomplete snapshot with the most received bytes. Deletes the files of snapshots whose index is too low.
      *
      * @param leastIndex minimum index of the snapshot
      * @return its id, or null if there is none
@@ -284,7 +284,7 @@ public final class SnapshotReceiver implements AutoCloseable {
         }
     }
 
-    /** Ends the transfer for a witness, after part 0 was accepted. Publishes a snapshot with that head and without state. */
+    /** Ends the transfer for a witness, after part 0 (the head) was accepted. Publishes a snapshot that has only the head, and no state. */
     public void publishHead() throws IOException {
         final SnapshotHead received = Objects.requireNonNull(head).withoutState();
         abandon();
@@ -331,7 +331,7 @@ public final class SnapshotReceiver implements AutoCloseable {
      * Deletes all partial files except two: the file of the snapshot that begins now, and the longest of the other files. Otherwise a node
      * that is too slow to receive any snapshot would keep a file for each snapshot.
      *
-     * <p>The longest file is kept even if no member has its snapshot any more. Because two files are kept, the node can switch between two
+     * <p>The longest file is kept even if no member has its snapshot any more. Keeping two files lets the node switch between two
      * snapshots without losing parts.
      */
     private void keepLongestBeside(final SnapshotId beginning) throws IOException {
@@ -484,7 +484,7 @@ public final class SnapshotReceiver implements AutoCloseable {
                 SnapshotStore.PARTIAL));
     }
 
-    /** Returns the id in a file name, or null if {@link #pathOf} did not create the name. */
+    /** Parses the snapshot id from a file name. Returns null if the name does not have the format of {@link #pathOf}. */
     private static @Nullable SnapshotId idOf(final Path path) {
         final Matcher name = PARTIAL_NAME.matcher(SnapshotNames.nameOf(path));
         return name.matches()

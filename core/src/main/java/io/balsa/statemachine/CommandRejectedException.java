@@ -4,9 +4,9 @@ package io.balsa.statemachine;
  * A state machine throws this exception to reject a command. It must do so before it changes its state. The client gets the message. A query can
  * be rejected in the same way.
  *
- * <p>The message is part of the replicated state, so it must be the same on every node. The {@linkplain #initCause
- * cause} of the exception may be a problem of this node alone, such as an {@link Error}. In that case the node stops,
- * because other nodes may have applied the command.
+ * <p>The message is part of the replicated state, so it must be the same on every node. The node stops if the exception's
+ * {@linkplain #initCause cause} is a problem of this node alone, such as an {@link Error}. The reason is that other nodes may have
+ * applied the command.
  */
 public final class CommandRejectedException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -31,8 +31,8 @@ public final class StateMemory implements AutoCloseable {
     /** One sixteenth of the machine's memory is reserved for code, classes and threads. */
     private static final int SHARE_FOR_JAVA = 16;
     /**
-     * The state may use a quarter of the machine's memory, even if the heap is allowed to use almost all of it. This rarely causes a
-     * shortage, because few programs fill such a large heap.
+     * The state may use a quarter of the machine's memory, even if the maximum heap size leaves less than that. The machine rarely runs
+     * out of memory as a result, because few programs fill such a large heap.
      */
     private static final int LEAST_SHARE = 4;
 

@@ -16,7 +16,7 @@ final class TlsFailure {
         return new IOException("no TLS connection: " + reason(failure, "the certificate of the other side"), failure);
     }
 
-    /** @param certificate the words by which the message refers to the certificate that was checked */
+    /** @param certificate description of the checked certificate, for use in the returned text */
     static String reason(final SSLException failure, final String certificate) {
         Throwable cause = failure;
         while (cause.getCause() != null) {

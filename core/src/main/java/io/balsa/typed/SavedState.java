@@ -41,8 +41,8 @@ final class SavedState implements StateSnapshot {
 
     /**
      * Copies the bytes. An {@code OutOfMemoryError} need not stop the node, because the state is still intact. So it is replaced with an
-     * exception. The error is not attached as the cause, because the node would find it there and stop. All other nodes would stop too,
-     * because they save a state of the same size.
+     * exception. The exception must not have the error as its cause, because such a cause stops the node. All other nodes would then stop
+     * too, because they save a state of the same size.
      */
     private static byte[] copy(final Supplier<byte[]> save) {
         try {
@@ -64,6 +64,6 @@ final class SavedState implements StateSnapshot {
 
     @Override
     public void close() {
-        // The garbage collector frees the bytes.
+        // Nothing to release: the garbage collector frees the bytes.
     }
 }

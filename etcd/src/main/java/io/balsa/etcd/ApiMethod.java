@@ -61,7 +61,7 @@ record ApiMethod<Q extends Record, A extends Record>(
                 name, kind, List.of(path), MessageType.of(requestType), MessageType.of(answerType), handler);
     }
 
-    /** Maps a future result to an answer. If the client ends the call first, the future result is cancelled, too. */
+    /** Returns a future for the answer that is computed from {@code result}. Cancelling the returned future also cancels {@code result}. */
     static <T, A> CompletableFuture<A> cancelling(final CompletableFuture<T> result, final Function<T, A> answer) {
         final CompletableFuture<A> answers = result.thenApply(answer);
         final CompletionStage<A> end = answers;
@@ -87,7 +87,8 @@ record ApiMethod<Q extends Record, A extends Record>(
     }
 
     /**
-     * Calls the handler only after the client has closed its side of the stream. An earlier answer would make the client reset the stream.
+     * Calls the handler only after the client has finished sending and closed its side of the stream. An earlier answer would make the
+     * client reset the stream.
      */
     private static final class UnaryListener<Q, A> implements ApiCall.Listener<Q> {
         private final ApiCall<A> call;

@@ -154,7 +154,7 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
         client.close();
     }
 
-    /** Completes when the client has the result. */
+    /** A future that the Balsa client completes with the result of a request. */
     private static final class Reply extends CompletableFuture<byte[]> implements ReplyHandler {
         Reply orRefused(final boolean isTaken) {
             if (!isTaken) {

@@ -28,7 +28,7 @@ final class SentEvents implements Events {
         return hash;
     }
 
-    /** Sets the hash to an initial value. The value 0 means that no event was sent. */
+    /** Sets the hash to an initial value. Pass 0 if no event was sent so far. */
     void restart(final long newHash) {
         hash = newHash;
     }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Detects events on the nodes by comparing their counters between two queries. The exact time of an event between the two queries is
- * unknown.
+ * Detects events on the nodes by comparing their counters in consecutive status reports. The exact time of an event between two reports
+ * is unknown.
  *
  * <p>Threading: one thread.
  */
@@ -24,7 +24,8 @@ public final class ClusterEvents {
     private int lastLeaderId;
 
     /**
-     * Creates an empty list of events. The first query finds no events, because there are no earlier counters to compare with.
+     * Creates an empty list of events. The first call of {@code onLook} finds no events, because there are no earlier counters to compare
+     * with.
      *
      * @param startNs start of the load's measured part, on the monotonic clock
      * @param oneProcess whether all nodes share one process; its garbage collections are then counted once
@@ -35,7 +36,7 @@ public final class ClusterEvents {
     }
 
     /**
-     * Finds events by comparing the nodes' status reports with their previous reports.
+     * Finds events by comparing each node's status report with its previous report.
      *
      * @param nowNs current time, on the monotonic clock
      * @param reports answers of all nodes

@@ -11,10 +11,10 @@ public final class HarnessAllocation {
     public static final double LIMIT_BYTES = 0.01;
 
     /**
-     * Highest number of bytes that JMH and its profiler allocate per iteration. About 6 KB were observed. The allowed allocation per
-     * operation is this value divided by the number of operations in an iteration. So slow operations are allowed more bytes. An object has
-     * at least 16 bytes. So an allocation of one object per operation is detected if an iteration has more than a thousand operations. Only
-     * benchmarks with the largest batches have fewer operations than that in an iteration.
+     * Highest number of bytes that JMH and its profiler allocate per iteration. About 6 KB were observed. The limit per operation is this
+     * value divided by the operations in an iteration. With more than a thousand operations, the limit is below the size of the smallest
+     * object (16 bytes), so one allocation per operation is detected. Only benchmarks with the largest batches have fewer operations than
+     * that in an iteration.
      */
     private static final double HARNESS_BYTES = 16 << 10;
 
@@ -25,10 +25,10 @@ public final class HarnessAllocation {
     /**
      * Returns whether the benchmark itself allocates.
      *
-     * @param iterationMs shortest length of its iterations
+     * @param iterationMs minimum duration of an iteration of the benchmark
      */
     public static boolean isExceededBy(final MicroRecord record, final double iterationMs) {
-        // The comparison is negated so that a result of NaN counts as allocating.
+        // Use !(a < b) instead of a >= b, so that a result of NaN also counts as exceeding the limit.
         return !(record.allocatedBytesPerOp() < limitBytes(record, iterationMs));
     }
 

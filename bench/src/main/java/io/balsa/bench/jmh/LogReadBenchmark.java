@@ -18,7 +18,8 @@ import org.openjdk.jmh.annotations.TearDown;
 /**
  * Reads a segment of 64 MiB through a cursor, which checks every entry. For comparison, other benchmarks read the same memory without
  * parsing it. The unit is MiB per second, and all data is in the page cache. The scores of forks differ, because the kernel puts the file
- * into different physical memory each time. {@code scripts/bench log} makes the same comparison on one file.
+ * into different physical memory each time. {@code scripts/bench log} avoids this noise, because it runs the whole comparison on a single
+ * file.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
@@ -44,7 +45,7 @@ public class LogReadBenchmark {
         segment.close();
     }
 
-    /** Reads like the apply stage: each entry in order, checked, without a copy. */
+    /** Reads the entries as the apply stage does: in order, with checksum verification, and without copying them. */
     @Benchmark
     @OperationsPerInvocation(MEBIBYTES)
     public long cursor() {

@@ -28,9 +28,9 @@ public class ReadModeBenchmark {
         WRITE,
         /** Queries that a majority confirms. */
         LINEARIZABLE,
-        /** Queries that the leader answers alone while its lease is valid. */
+        /** Queries that the leader answers without asking other nodes while its lease is valid. */
         LEASE,
-        /** Queries that any node answers alone. */
+        /** Queries that any node answers without asking other nodes. */
         LOCAL
     }
 

@@ -41,7 +41,7 @@ public class TimerBenchmark {
         DELAY,
         /** The timers expire, and the state machine starts them again. Their ids are far apart. */
         EXPIRE,
-        /** A command gives the timers a later expiry time, as when leases are renewed. Their ids are far apart. */
+        /** A command gives the timers a later expiry time, as when leases are renewed. The timers' ids are far apart. */
         RENEW
     }
 
@@ -105,7 +105,7 @@ public class TimerBenchmark {
 
         private final Use use;
         private final int pending;
-        /** Time in which the benchmark processes every pending timer once. */
+        /** Length of one cycle in milliseconds. In each cycle, the benchmark processes every pending timer once. */
         private final int periodMs;
         /** Time that is added to the expiry time, so that timers are cancelled or renewed before they expire. */
         private final int slackMs;

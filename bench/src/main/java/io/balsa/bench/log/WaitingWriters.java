@@ -138,7 +138,7 @@ final class WaitingWriters implements AutoCloseable {
         return (int) (lastIndexes[sync] - lastIndexes[sync - 1]);
     }
 
-    /** Returns the time from the end of the first sync of the last {@link #write} to the end of the given sync. */
+    /** Returns how much later the given sync ended than sync 0. Both syncs belong to the last call of {@link #write}. */
     long nsUntil(final int sync) {
         return endsNs[sync] - endsNs[0];
     }

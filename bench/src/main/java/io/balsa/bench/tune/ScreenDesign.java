@@ -15,13 +15,13 @@ import java.util.stream.IntStream;
  * the mean of the six without it. In this difference, the effects of all other factors cancel out.
  *
  * <p>The joint effects of pairs of factors do not cancel out. One third of each joint effect is added to the effect of every other factor.
- * Each block assigns the factors to random columns of the design, so that two blocks do not have the same errors.
+ * Each block assigns the factors to random columns of the design, so that this error differs from block to block.
  */
 final class ScreenDesign {
     /** Number of trials in a block. */
     static final int TRIALS = 12;
 
-    /** Highest number of factors in a block. */
+    /** Highest number of factors (settings to vary) that one block of trials can test. */
     static final int COLUMNS = TRIALS - 1;
 
     private static final String GENERATOR = "++-+++---+-";
@@ -34,7 +34,7 @@ final class ScreenDesign {
     }
 
     /**
-     * Creates a random block. If a factor has more than one alternative, each block uses the next alternative.
+     * Creates a random block. If a factor has several values to try, consecutive blocks use them in turn.
      *
      * @param factors the factors, at most {@link #COLUMNS}
      * @param block number of the block, from 0

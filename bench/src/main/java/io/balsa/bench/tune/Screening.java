@@ -33,7 +33,7 @@ record Screening(List<Effect> effects, double error, double margin) {
 
     private static final double NORMAL_MEDIAN = 1.5;
 
-    /** The effect that is assigned to a change that makes trials fail. It is the same as if everything took twice as long. */
+    /** If a change makes trials fail, it counts as having this effect: twice the cost. */
     private static final double FAILED = Math.log(2);
 
     /** A change counts as the cause of failures if at least this many trials failed, and all of them contain the change. */
@@ -98,8 +98,8 @@ record Screening(List<Effect> effects, double error, double margin) {
     }
 
     /**
-     * Returns the effect of a change in one block. Failed trials are ignored, because most of their changes did not cause the failure. If a
-     * failure counted as a bad result, a harmless change would look clearly harmful just because it was part of two failed trials.
+     * Returns the effect of a change in one block. Failed trials are ignored: a trial combines many changes, and most of them did not
+     * cause its failure. Otherwise a harmless change could look harmful just because it was part of two failed trials.
      */
     private static double effectInBlock(final List<Trial> members, final Factor factor, final Objective objective) {
         final double[] changed = costs(members, factor, true, objective);
@@ -135,7 +135,7 @@ record Screening(List<Effect> effects, double error, double margin) {
         return DoubleStream.of(costs).average().orElseThrow();
     }
 
-    /** Estimates the standard error of the effects from their sizes (Lenth's "pseudo standard error"). */
+    /** Estimates the standard error of the effects from the sizes of the effects themselves (Lenth's "pseudo standard error"). */
     static double pseudoError(final double... sizes) {
         final double first = NORMAL_MEDIAN * Median.withDefaults().evaluate(sizes.clone());
         final double[] small =

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one thread. If a fork fails or hangs, its record contains the failure.
  */
 public final class ForkRunner {
-    /** A fork is considered stuck if it runs longer than its planned duration times this factor, plus {@link #MORE_PATIENCE}. */
+    /** A fork counts as stuck after this many times its planned duration, plus {@link #MORE_PATIENCE}. */
     private static final int PATIENCE = 10;
 
     private static final Duration MORE_PATIENCE = Duration.ofMinutes(1);
@@ -55,8 +55,8 @@ public final class ForkRunner {
     }
 
     /**
-     * Creates a runner. Once a fork has started, it is considered stuck if the runner must wait for it longer than ten times its planned
-     * duration, plus {@code morePatience}.
+     * Creates a runner. A started fork counts as stuck if the runner's wait exceeds a time limit. The limit is ten times the fork's
+     * planned duration, plus {@code morePatience}.
      */
     public ForkRunner(final Path ownJar, final Path scratch, final Duration morePatience) {
         this.scratch = scratch;

@@ -58,7 +58,7 @@ public final class TextTables {
                 .sum();
     }
 
-    /** Appends the names of the rows, and a range of the other columns. */
+    /** Appends one part of a wide table: the names of the rows, and a range of the other columns. */
     private static void appendPart(
             final StringBuilder text, final Table table, final int[] widths, final int from, final int until) {
         final int nameCount = nameCount(table);
@@ -71,7 +71,8 @@ public final class TextTables {
         for (final Table.Row row : table.rows()) {
             final List<String> cells = row.cells();
             if (from > nameCount && cells.size() < from) {
-                // This row has no cells in these columns. An earlier part of the table already shows its remark.
+                // Skip a row that has only a remark in place of these cells. An earlier part of the table shows the
+                // remark.
                 continue;
             }
             for (final int column : columns) {

@@ -34,8 +34,8 @@ package io.balsa.consensus.membership;
  * down. Meanwhile, the witnesses reject candidates that lack the entry. A witness gets an entry only after the leader has synced it.
  *
  * <p>While there are witnesses, remove or demote a full voter only through a joint membership
- * ({@link MembershipChange.Transition#IMPLICIT}). Without a joint membership, that voter might become leader during the change, and commit
- * its own removal with witnesses alone. The witnesses would then reject all other candidates.
+ * ({@link MembershipChange.Transition#IMPLICIT}). Otherwise that voter might become leader during the change, and commit its own removal
+ * with witnesses alone. The remaining full voters would lack that entry, so the witnesses would never vote for them.
  *
  * <p>Threading: immutable. Ownership: array arguments and results are copies.
  */
@@ -309,7 +309,7 @@ public final class Membership {
 
     /**
      * Returns the sorted set itself, not a copy. It is meant for {@link MembershipChanger}, and must not be changed. The same applies to
-     * the next methods.
+     * the getters of the other sets below.
      */
     int[] voterSet() {
         return voters;
@@ -331,7 +331,7 @@ public final class Membership {
         return witnesses;
     }
 
-    /** Returns whether each majority of these voters contains a voter that stores payloads. */
+    /** Returns whether each majority of these voters contains at least one voter that is not a witness, and so stores payloads. */
     static boolean storesPayload(final int[] voters, final int[] witnesses) {
         return 2 * NodeIds.sharedCount(voters, witnesses) <= voters.length;
     }

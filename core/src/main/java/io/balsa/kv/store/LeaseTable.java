@@ -91,7 +91,10 @@ public final class LeaseTable {
         return copyKey(keyCursor.seekAfter(name, 0, putName(id, target, 0, length)), target);
     }
 
-    /** Among the keys of a lease, copies the first one that is greater than or equal to a given key. See {@link #nextKey}. */
+    /**
+     * Finds the first key of a lease that is not less than the key in {@code target}, and copies it to {@code target}. See
+     * {@link #nextKey}.
+     */
     public int keyFrom(final long id, final MutableDirectBuffer target, final int length) {
         return copyKey(keyCursor.seek(name, 0, putName(id, target, 0, length)), target);
     }
@@ -139,7 +142,7 @@ public final class LeaseTable {
         name.putLong(0, id, ByteOrder.BIG_ENDIAN);
     }
 
-    /** Returns the leases without their keys. */
+    /** Returns the tree that stores the leases. It does not contain their keys. */
     BPlusTree tree() {
         return leases;
     }

@@ -24,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class RevisionStore implements AutoCloseable {
     /** Revision of a new store. */
     public static final long FIRST_REVISION = 1;
-    /** Result of {@link #compactedRevision} if nothing was ever forgotten. */
+    /** Result of {@link #compactedRevision} if no revision was ever discarded. */
     public static final long NEVER_COMPACTED = -1;
 
     private static final int NO_ENTRY = -1;
@@ -65,7 +65,7 @@ public final class RevisionStore implements AutoCloseable {
         return history.compactedRevision();
     }
 
-    /** Returns the oldest revision R such that the history contains all changes of R and of later revisions. */
+    /** Returns the oldest revision from which the history contains all changes. */
     public long firstRecorded() {
         return history.firstRecorded();
     }
@@ -78,7 +78,10 @@ public final class RevisionStore implements AutoCloseable {
         return history.firstUnreleased();
     }
 
-    /** After a change has left the history, its memory is kept until this many bytes of later changes follow it. The default is 0. */
+    /**
+     * Sets how long the memory of a compacted change is kept: until this many bytes of later changes follow the change. The default is
+     * 0.
+     */
     public void delayRelease(final LongSupplier bytes) {
         history.delayRelease(bytes);
     }
@@ -419,7 +422,7 @@ public final class RevisionStore implements AutoCloseable {
         }
     }
 
-    /** @param payload offset of the entry that the change replaces, or {@link #NO_ENTRY} */
+    /** @param payload offset in the page of the entry that the change replaces, or {@link #NO_ENTRY} */
     private void describe(final UnsafeBuffer page, final int payload, final long version, final long leaseId) {
         if (!isOpen) {
             head.first(version);

@@ -34,8 +34,8 @@ final class ClusterGrowth {
     void grow(final ClusterProcesses before, final boolean isWitness) {
         before.start();
         final int leaderId = before.awaitLeader(startTimeout);
-        // Check the user's rights before the folder is changed. For this check, transfer leadership to the current
-        // leader. That changes nothing, but it fails if the user may not add nodes.
+        // Check the user's rights before the folder is changed. To do so, request a leadership transfer to the node
+        // that already is leader. That changes nothing, but it fails if the user may not add nodes.
         final ClusterMembers present = new ClusterMembers(before.clientAddresses(), before.clusterId(), user, out);
         present.lead(leaderId);
         if (isWitness && before.joiningId() == 0) {

@@ -57,15 +57,15 @@ record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out
                 throw new IllegalArgumentException("a witness never leads: node=" + nodeId + "; choose a full node");
             }
         }
-        // This call only validates the list: the builder throws an exception if a node would reject it.
+        // This call only validates the list: the builder throws an exception if the list is not a valid node setting.
         NodeConfig.builder()
                 .preferredLeaders(nodeIds.stream().mapToInt(Integer::intValue).toArray());
         return nodeIds.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     /**
-     * Prints a note for each member outside this folder. Only the leader acts on the list of preferred leaders. So if a member without this
-     * list becomes leader, it keeps the leadership.
+     * Prints a note for each member outside this folder. Such a member does not get the new list of preferred leaders. If it becomes
+     * leader, it does not transfer leadership to a preferred node.
      */
     private void reportOtherMembers(final ClusterProcesses cluster, final ClusterSurvey survey, final String value) {
         for (final StatusReport report : survey.reports()) {
@@ -77,8 +77,8 @@ record ClusterPreference(Duration startTimeout, UserOption user, PrintStream out
     }
 
     /**
-     * Returns the profile with these preferred leaders. If there are none, removes the setting, because Balsa's first release does not know
-     * it.
+     * Returns the profile with these preferred leaders. If there are none, removes the setting, because Balsa's first release does not
+     * know this setting.
      */
     private static NodeProfile preferring(final NodeProfile profile, final String value) {
         final Properties settings = new Properties();

@@ -119,8 +119,8 @@ public final class ClusterProgram {
             ClusterProcesses.checkSize(size);
         }
         final boolean hasOptions = size != null || wantedPort != null || profileName != null || tls || etcd;
-        // These options apply only to a whole cluster. If any is given, continue to ClusterStart, which rejects the
-        // folder of a single node.
+        // These options apply only to a whole cluster. If any is given, treat the folder as a whole cluster.
+        // ClusterStart then rejects it if it holds only a joined node.
         final Optional<JoinedNode> joined = hasOptions ? Optional.empty() : JoinedNode.find(folder());
         if (joined.isPresent()) {
             joined.get().checkStopped();

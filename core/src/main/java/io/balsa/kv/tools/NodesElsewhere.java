@@ -33,7 +33,8 @@ final class NodesElsewhere {
      * @throws ClusterException if the folder is a copy
      */
     void checkNoOriginal() {
-        // Ignore paths that do not exist here: a node in a container can see this folder under another path.
+        // Ignore reported paths that do not exist here. A node in a container may report this same folder under another
+        // path.
         directories()
                 .filter(directory -> Files.isDirectory(directory) && !isInThisFolder(directory))
                 .findFirst()

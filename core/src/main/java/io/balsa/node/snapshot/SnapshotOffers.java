@@ -8,9 +8,9 @@ import java.util.List;
  * The offers of snapshots that this node has not answered yet, at most one per leader. Until the answer arrives, a leader sends this node
  * no entries and keeps the log entries that this node will need.
  *
- * <p>Each answer goes to the node that made the offer, even if this node follows another leader of that term. One term can have two leaders
- * if a cluster was started again with empty disks. This node may later follow the offering leader again, and that leader would still be
- * waiting for the answer.
+ * <p>Each answer goes to the node that made the offer, even if this node now follows another leader of that term. Otherwise the offering
+ * leader would still wait for the answer if this node followed it again. One term can have two leaders if a cluster was started again
+ * with empty disks.
  *
  * <p>Threading: the consensus duty cycle. Allocates memory only for an offer.
  */
@@ -25,7 +25,7 @@ final class SnapshotOffers {
 
     private final List<Offer> offers = new ArrayList<>();
 
-    /** Adds an offer that is answered at the end of the transfer. */
+    /** Adds an offer whose answer must wait until the snapshot transfer ends. */
     void addOpen(final int leaderId, final long term, final long index) {
         add(new Offer(leaderId, term, index, Outcome.OPEN));
     }
@@ -42,7 +42,10 @@ final class SnapshotOffers {
                 : offer);
     }
 
-    /** Sends the answers that are known, and returns their number. A leader of an older term needs no answer, because it will step down. */
+    /**
+     * Answers each offer whose outcome is known, and returns the number of answers. A leader of an older term needs no answer, because
+     * it will step down.
+     */
     int answer(final SnapshotPublisher publisher, final long currentTerm) {
         int sentCount = 0;
         for (int i = offers.size() - 1; i >= 0; i--) {

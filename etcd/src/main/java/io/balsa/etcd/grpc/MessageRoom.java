@@ -27,7 +27,7 @@ final class MessageRoom {
     }
 
     /**
-     * Returns whether the reserve is used up, too. The reserve is extra memory above the normal limit, and is half as large as that limit.
+     * Returns whether both the normal memory and the reserve are used up. The reserve adds 50% to the normal limit.
      */
     boolean isReserveFull() {
         return hasReached(limitBytes + limitBytes / 2);

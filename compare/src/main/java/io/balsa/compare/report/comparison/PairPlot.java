@@ -23,7 +23,7 @@ final class PairPlot {
      */
     private static final double FAR = 3;
 
-    /** Factor by which the axis is extended, to leave space at its edges for the differences that do not fit. */
+    /** Factor by which the axis is extended. Differences that are too large for the axis are drawn in the extra space at its edges. */
     private static final double ROOM = 1.3;
 
     /** Smallest distance between two labels, as a share of the width. A value without a label appears only as a tooltip. */

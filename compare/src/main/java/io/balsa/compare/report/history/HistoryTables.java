@@ -26,7 +26,10 @@ public final class HistoryTables {
 
     private HistoryTables() {}
 
-    /** Returns a table with one row per measurement. It shows the change from the previous measurement, and marks each new level. */
+    /**
+     * Returns a table with one row per measurement. It shows the change from the previous measurement, and marks each lasting rise or
+     * fall of the value.
+     */
     public static Table points(final MetricHistory history) {
         final Table table = new Table(
                 title(history), "<commit", "<committed", "value", "spread", "n", "change", "<level", "<subject");
@@ -103,8 +106,8 @@ public final class HistoryTables {
     }
 
     /**
-     * Returns the cause of a change. If the values before and after the change were measured together, the cause is a commit or a range of
-     * commits. Otherwise it is "a run".
+     * Returns the cause of a change as text. If the values before and after the change were measured together, the text names a commit or
+     * a range of commits. Otherwise the text is "a run".
      */
     static String since(final HistoryRecord record, final Change change) {
         if (!change.isOfCommit()) {
