@@ -119,10 +119,27 @@ final class Follower {
             }
             return 0;
         }
-        final long firstMissing = store(prevIndex + 1, lastNewIndex, entriesTerm);
+        final long firstMissing = firstMissing(prevIndex + 1, lastNewIndex, entriesTerm);
+        if (firstMissing != 0) {
+            if (isLeaderReplaced(firstMissing)) {
+                // Do not answer: the leader would send the same entries again at once.
+                return 0;
+            }
+            store(firstMissing, lastNewIndex, entriesTerm);
+        }
         acknowledge(lastNewIndex);
-        state.commitTo(Math.min(leaderCommitIndex, lastNewIndex));
+        state.onLeaderCommitted(Math.min(leaderCommitIndex, lastNewIndex));
         return firstMissing;
+    }
+
+    /**
+     * Returns whether the leader lacks an entry that was committed in a later term. A majority has then left the leader's term, so the
+     * leader can never commit its own entry at this index. If it has committed that entry, data was lost, and this node must stop.
+     *
+     * @param index first index at which this node does not have the leader's entry
+     */
+    private boolean isLeaderReplaced(final long index) {
+        return index <= state.commitIndex() && index > Math.max(state.bindingCommitIndex(), reportedCommitIndex);
     }
 
     /**
@@ -174,7 +191,7 @@ final class Follower {
         // differ from the leader's entry.
         final boolean isLeadersOwn =
                 index > state.commitIndex() && state.terms().matches(index, state.term());
-        state.commitTo(isLeadersOwn ? index : Math.min(index, matchedIndex));
+        state.onLeaderCommitted(isLeadersOwn ? index : Math.min(index, matchedIndex));
     }
 
     /** Requests a snapshot because the node's own state is lost or may be damaged. The node's log may still match the leader's log. */
@@ -336,23 +353,25 @@ final class Follower {
     }
 
     /**
-     * Adds the missing entries. The log is truncated only if entries conflict (paper, figure 2, "Receiver implementation", 3). A late or
-     * repeated append must not remove later entries, which may already be acknowledged.
+     * Returns the index of the first entry of an append that the log does not have, 0 for none. The log is truncated only from there on
+     * (paper, figure 2, "Receiver implementation", 3). A late or repeated append must not remove later entries, which may already be
+     * acknowledged.
      */
-    private long store(final long firstIndex, final long lastIndex, final long entriesTerm) {
+    private long firstMissing(final long firstIndex, final long lastIndex, final long entriesTerm) {
         final TermTable terms = state.terms();
         long firstMissing = firstIndex;
         if (firstIndex <= lastIndex && firstIndex <= terms.lastIndex() && terms.termAt(firstIndex) == entriesTerm) {
             firstMissing = terms.lastIndexOfRun(firstIndex) + 1;
         }
-        if (firstMissing > lastIndex) {
-            return 0;
+        return firstMissing > lastIndex ? 0 : firstMissing;
+    }
+
+    /** Adds entries, and removes the entries that conflict with them. */
+    private void store(final long firstIndex, final long lastIndex, final long entriesTerm) {
+        if (firstIndex <= state.lastIndex()) {
+            state.truncate(firstIndex);
         }
-        if (firstMissing <= terms.lastIndex()) {
-            state.truncate(firstMissing);
-        }
-        terms.append(lastIndex - firstMissing + 1, entriesTerm);
+        state.terms().append(lastIndex - firstIndex + 1, entriesTerm);
         lacksRoom = false;
-        return firstMissing;
     }
 }

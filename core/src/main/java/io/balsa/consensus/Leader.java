@@ -355,7 +355,7 @@ final class Leader {
         }
         final long quorumIndex = tracker.committedIndex();
         if (quorumIndex >= termStartIndex) {
-            state.commitTo(quorumIndex);
+            state.onLeaderCommitted(quorumIndex);
             uncommitted.onCommitted(quorumIndex);
         }
     }

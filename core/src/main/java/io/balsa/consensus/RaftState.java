@@ -19,6 +19,7 @@ final class RaftState {
     private int votedFor;
     private int leaderId;
     private long commitIndex;
+    private long bindingCommitIndex;
     private long pendingSnapshotIndex;
 
     RaftState(final RaftConfig config, final RecoveredState recovered, final Persistence persistence) {
@@ -65,6 +66,17 @@ final class RaftState {
 
     long commitIndex() {
         return commitIndex;
+    }
+
+    /**
+     * Returns the highest index that is known to have been committed in the current term or an earlier one. Every leader that this node
+     * still accepts must have the entries up to this index (paper, 5.4.3).
+     *
+     * <p>The commit index may be higher. A snapshot does not say in which term its entries were committed, and it may come from a member
+     * in a later term. Vote messages and leaders pass such a commit index on to other nodes.
+     */
+    long bindingCommitIndex() {
+        return bindingCommitIndex;
     }
 
     long commitTerm() {
@@ -162,6 +174,17 @@ final class RaftState {
                     + ", lastIndex=" + terms.lastIndex() + ", term=" + term + ", leaderId=" + leaderId);
         }
         commitIndex = index;
+    }
+
+    /**
+     * Like {@link #commitTo}, for an index that the leader of the current term has committed. If the entry has the current term, the
+     * quorum of this leader has committed it.
+     */
+    void onLeaderCommitted(final long index) {
+        commitTo(index);
+        if (index > bindingCommitIndex && terms.matches(index, term)) {
+            bindingCommitIndex = index;
+        }
     }
 
     /** Removes entries that conflict with the leader's log (paper, 5.3). */

@@ -336,8 +336,8 @@ final class Roles {
      * remaining voter may not know yet that the removal is committed. That voter then needs the vote of the removed node. The removed node
      * refuses this vote if its own log is longer.
      *
-     * <p>Messages of a later term are ignored here. The entry may have been committed in that later term. But this node could still accept
-     * a leader of an earlier term, whose log has another entry at the same index.
+     * <p>Messages of a later term are ignored here. The entry may have been committed in that later term. This node would then pass the
+     * commit on to members of earlier terms, and an older release stops if its leader has another entry at the same index.
      */
     void onCommitTold(final long index, final long term) {
         if (isLeader()
