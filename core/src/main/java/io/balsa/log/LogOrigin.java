@@ -31,12 +31,10 @@ public final class LogOrigin {
     private Origin origin;
     private boolean isCommitted;
     /**
-     * The origin that is stored in its own file, outside the log. While the log's own origin is not committed, this is the origin of the
+     * The content of the origin's own file, outside the log. While the log's own origin is not committed, the file has the origin of the
      * snapshot that will replace the log.
      */
-    private Origin noted;
-    /** Whether {@link #noted} was stored for a snapshot transfer. */
-    private boolean isNotedForTransfer;
+    private OriginMark mark;
 
     private long unseenIndex;
     private int changeCount;
@@ -55,9 +53,8 @@ public final class LogOrigin {
             final Consumer<OriginMark> keeper) {
         this.random = random;
         this.keeper = keeper;
+        this.mark = mark;
         final Origin kept = mark.origin();
-        noted = kept;
-        isNotedForTransfer = mark.isAwaited();
         final Origin found = firstIn(log);
         // A compaction or a power cut may have removed the entry with the origin from the log. Rule out a power cut if
         // the origin was stored for a snapshot transfer, because the log never had that entry.
@@ -207,6 +204,7 @@ public final class LogOrigin {
      * @param leaders committed origin in the log of the leader that sends the snapshot, or {@link Origin#NONE}
      */
     public void onSnapshotAwaited(final Origin leaders) {
+        final Origin noted = mark.origin();
         if (!isCommitted && !noted.equals(leaders) && (noted.isKnown() || leaders.isKnown())) {
             note(leaders, true);
         }
@@ -219,6 +217,7 @@ public final class LogOrigin {
      * @param members committed origin of the member's log, or {@link Origin#NONE}, for which the result is false
      */
     public boolean isOtherThanAwaited(final Origin members) {
+        final Origin noted = mark.origin();
         return members.isKnown() && noted.isKnown() && members.number() != noted.number();
     }
 
@@ -228,13 +227,14 @@ public final class LogOrigin {
      * log must never be applied on top of the snapshot.
      */
     public boolean differsFromSnapshotAt(final long index) {
-        return isNotedForTransfer && isOtherThanAwaited(origin) && origin.index() <= index;
+        return mark.isAwaited() && isOtherThanAwaited(origin) && origin.index() <= index;
     }
 
     /** Handles a snapshot that has replaced the whole log. */
     public void onLogReplaced(final long index) {
         if (!isCommitted) {
             unseenIndex = index;
+            final Origin noted = mark.origin();
             final boolean isKnown = noted.isKnown() && noted.index() <= index;
             change(isKnown ? noted : Origin.NONE, isKnown);
         }
@@ -250,9 +250,9 @@ public final class LogOrigin {
         if (isOtherThanAwaited(committed)) {
             beforeOtherLog.run();
         }
-        keeper.accept(new OriginMark(committed, isAwaited));
-        noted = committed;
-        isNotedForTransfer = isAwaited;
+        final OriginMark newMark = new OriginMark(committed, isAwaited);
+        keeper.accept(newMark);
+        mark = newMark;
     }
 
     private void change(final Origin newOrigin, final boolean committed) {

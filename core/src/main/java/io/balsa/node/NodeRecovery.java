@@ -97,6 +97,7 @@ final class NodeRecovery implements AutoCloseable {
                             config.get(NodeSetting.SNAPSHOT_SEND_BYTES)),
                     log.baseIndex());
             snapshots.damages().forEach(damage -> NodeEvents.snapshotSetAside(config.nodeId(), damage));
+            // This origin describes the log before the snapshot may replace it, so the node cannot use it afterwards.
             discardIfOfOtherLog(snapshots, log, directory.openOrigin(log, Origin.NONE::number));
             peerIndexes = directory.openPeerIndexes();
             final NodeRecovery recovery = new NodeRecovery(config, directory, hardState, snapshots, log, peerIndexes);
