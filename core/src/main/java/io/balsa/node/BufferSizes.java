@@ -24,6 +24,8 @@ final class BufferSizes {
      * arrive during a sync.
      */
     private static final int COMMANDS_IN_THE_LOG = 4;
+    /** Default number of maximum-size messages in the queue for a peer. So the next message has room while one is being sent. */
+    private static final int MESSAGES_IN_A_PEER_QUEUE = 2;
 
     private final Map<NodeSetting, Long> numbers;
 
@@ -48,6 +50,7 @@ final class BufferSizes {
         log(NodeSetting.SEGMENT_BYTES);
         log(NodeSetting.APPEND_BUFFER_BYTES);
         connections();
+        peers();
     }
 
     private long get(final NodeSetting setting) {
@@ -92,5 +95,17 @@ final class BufferSizes {
                 NodeSetting.CONNECTION_BUFFER_BYTES,
                 Math.max(NodeSetting.CONNECTION_BUFFER_BYTES.defaultValue(), messageBytes),
                 (size, unused) -> Math.max(size, messageBytes));
+    }
+
+    /**
+     * Sets the sizes of the buffers for peers, so that they need not grow while the node runs. A size that is set is never too small: both
+     * buffers grow for a longer message, which can also come from a member with higher limits.
+     */
+    private void peers() {
+        final long messageBytes = PartSettings.maxMessageLength(
+                Math.toIntExact(get(NodeSetting.APPEND_MAX_BYTES)),
+                Math.toIntExact(get(NodeSetting.MAX_COMMAND_BYTES)));
+        addIfAbsent(NodeSetting.PEER_QUEUE_BYTES, MESSAGES_IN_A_PEER_QUEUE * messageBytes);
+        addIfAbsent(NodeSetting.PEER_RECEIVE_BYTES, messageBytes);
     }
 }

@@ -78,11 +78,15 @@ final class PartSettings {
     }
 
     static int maxMessageLength(final NodeConfig config) {
-        final int maxPayloadLength = config.getInt(NodeSetting.MAX_COMMAND_BYTES)
-                + EntryFrame.MAX_PAYLOAD_LENGTH
-                - EntryFrame.MAX_COMMAND_LENGTH;
+        return maxMessageLength(
+                config.getInt(NodeSetting.APPEND_MAX_BYTES), config.getInt(NodeSetting.MAX_COMMAND_BYTES));
+    }
+
+    /** Returns the length in bytes of the longest message that a node with these limits sends to a peer. */
+    static int maxMessageLength(final int appendBytes, final int commandBytes) {
+        final int maxPayloadLength = commandBytes + EntryFrame.MAX_PAYLOAD_LENGTH - EntryFrame.MAX_COMMAND_LENGTH;
         return Math.max(
-                PeerPublisher.maxMessageLength(config.getInt(NodeSetting.APPEND_MAX_BYTES), maxPayloadLength),
+                PeerPublisher.maxMessageLength(appendBytes, maxPayloadLength),
                 SnapshotPublisher.maxMessageLength(SnapshotConfig.MAX_CHUNK_LENGTH));
     }
 

@@ -305,6 +305,24 @@ class NodeConfigTest {
                 .isEqualTo(NodeSetting.INGRESS_RING_BYTES.defaultValue());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"max.command.bytes", "append.max.bytes"})
+    void shouldMakeThePeerBuffersLargeEnoughForTheLongestMessage(final String key) {
+        final NodeConfig raised = with(key, "8m");
+        assertThat(raised.get(NodeSetting.PEER_QUEUE_BYTES)).isBetween((16L << 20) + 1, 17L << 20);
+        assertThat(raised.get(NodeSetting.PEER_RECEIVE_BYTES)).isBetween((8L << 20) + 1, 9L << 20);
+
+        final NodeConfig usual = with(key, "256k");
+        assertThat(usual.get(NodeSetting.PEER_QUEUE_BYTES)).isEqualTo(4 << 20);
+        assertThat(usual.get(NodeSetting.PEER_RECEIVE_BYTES)).isEqualTo(1 << 20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"peer.queue.bytes", "peer.receive.bytes"})
+    void shouldKeepAPeerBufferThatIsSetBelowTheLongestMessage(final String key) {
+        assertThat(with(key, "64k").toProperties()).containsEntry(key, "65536");
+    }
+
     /** The first release accepted this size. The status of a node has become longer since then. */
     @Test
     void shouldAcceptABufferThatWasLargeEnoughForAnOlderRelease() {
