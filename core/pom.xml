@@ -307,7 +307,6 @@
             <include>io/balsa/consensus/InvariantViolation.java</include>
             <include>io/balsa/consensus/Raft.java</include>
             <include>io/balsa/consensus/RaftConfig.java</include>
-            <include>io/balsa/consensus/RaftInput.java</include>
             <include>io/balsa/consensus/RaftOutput.java</include>
             <include>io/balsa/consensus/RaftStatus.java</include>
             <include>io/balsa/consensus/RecoveredState.java</include>

@@ -254,6 +254,12 @@ final class Leader {
         progress.onHeartbeatAnswered(state.lastIndex());
     }
 
+    void onSnapshotRequest(final int slot, final long minIndex) {
+        final Progress progress = tracker.progressAt(slot);
+        progress.onHeard();
+        progress.onSnapshotRequested(minIndex);
+    }
+
     /**
      * Handles a follower that asks for the confirmation of its reads.
      *

@@ -9,14 +9,15 @@ import org.jspecify.annotations.Nullable;
  * One member of one consensus group. The methods are the inputs of the algorithm, and {@link #drain} returns the outputs.
  *
  * <p>The owner passes any number of inputs in any order and then calls drain. The outputs have a fixed order and are combined if possible.
- * Nothing is sent between two drains.
+ * Nothing is sent between two drains. {@link RaftOutput} describes the fields of each message; {@code from} is its sender. Messages must be
+ * complete, undamaged and free of negative numbers. Do not extend this class, except to record its inputs in a test.
  *
  * <p>Threading: one thread at a time. Ownership: no buffers. Errors: an expected rejection returns a {@link Refusal}. An
  * {@link InvariantViolation} means a bug or damaged memory; the object must not be used afterwards.
  *
  * <p>Source: Raft paper, figure 2; dissertation, chapters 3, 4, 6, 9 and 10.
  */
-public final class Raft implements RaftInput {
+public class Raft {
     private final RaftState state;
     private final Persistence persistence;
     private final ProgressTracker tracker;
@@ -150,11 +151,7 @@ public final class Raft implements RaftInput {
         }
     }
 
-    /**
-     * Lets a follower forget its leader, so that it can vote for another node.
-     *
-     * @return false if there is no leader, or if a lease prevents it
-     */
+    /** Lets a follower forget its leader, so that it can vote for another node. Returns false if it has none, or a lease prevents it. */
     public boolean forgetLeader() {
         return roles.forgetLeader();
     }
@@ -180,12 +177,7 @@ public final class Raft implements RaftInput {
         roles.leader().onQuorumMoved();
     }
 
-    /**
-     * Sets the zone of a member.
-     *
-     * @param zone zone from 1, or 0 for none
-     * @return false if the node is not a member
-     */
+    /** Sets the zone of a member: a number from 1, or 0 for none. Returns false if the node is not a member. */
     public boolean zone(final int nodeId, final int zone) {
         final int slot = tracker.slotOf(nodeId);
         if (slot < 0) {
@@ -203,7 +195,10 @@ public final class Raft implements RaftInput {
         roles.onPersisted(sequence);
     }
 
-    @Override
+    /**
+     * Reports a membership entry that the caller has appended after {@link #onAppendRequest}, or has found in the log at the start. Must be
+     * called in log order, before the next input or drain.
+     */
     public void onMembershipEntry(final long index) {
         state.onMembershipEntry(index);
     }
@@ -282,12 +277,12 @@ public final class Raft implements RaftInput {
 
     // ---- Inputs: connections and messages
 
-    @Override
+    /** Reports a broken connection to a peer. Sent messages may be lost. */
     public void onPeerUnreachable(final int peerId) {
         roles.onPeerUnreachable(peerId);
     }
 
-    @Override
+    /** Reports a part of a long message, which shows that the leader is alive. Needed only if such messages can delay heartbeats. */
     public void onPartReceived(final int peerId) {
         roles.onPartReceived(peerId);
     }
@@ -308,7 +303,7 @@ public final class Raft implements RaftInput {
         }
     }
 
-    @Override
+    /** Handles a vote request (paper, 5.2 and 5.4.1) or a pre-vote request (dissertation, 9.6). */
     public void onVoteRequest(
             final int from,
             final long term,
@@ -322,17 +317,23 @@ public final class Raft implements RaftInput {
         }
     }
 
-    @Override
+    /** Handles the answer of a voter. */
     public void onVoteReply(final int from, final long term, final boolean preVote, final boolean granted) {
         roles.onVoteReply(from, term, preVote, granted);
     }
 
-    @Override
+    /** Handles the commit index, and the term of its entry, from the vote request or vote reply that has just arrived. */
     public void onCommitTold(final long index, final long term) {
         roles.onCommitTold(index, term);
     }
 
-    @Override
+    /**
+     * Handles an append with or without entries (paper, 5.3). The caller has checked the entries.
+     *
+     * @param entriesTerm term of all entries, at least {@code prevTerm} and at most {@code term}; ignored if there are no entries
+     * @return index of the first entry that the caller must write, or 0 if there is nothing to write. The caller removes any entries from
+     *     that index on, and appends the message's entries from that index on
+     */
     public long onAppendRequest(
             final int from,
             final long term,
@@ -342,13 +343,12 @@ public final class Raft implements RaftInput {
             final int entryCount,
             final long commitIndex,
             final long readRound) {
-        if (!roles.hearLeader(from, term)) {
-            return 0;
-        }
-        return roles.follower().onAppend(prevIndex, prevTerm, entriesTerm, entryCount, commitIndex, readRound);
+        return roles.hearLeader(from, term)
+                ? roles.follower().onAppend(prevIndex, prevTerm, entriesTerm, entryCount, commitIndex, readRound)
+                : 0;
     }
 
-    @Override
+    /** Handles an append whose entries the caller cannot store: its disk is full. The leader sends the entries again. */
     public void onAppendWithoutRoom(
             final int from,
             final long term,
@@ -361,7 +361,7 @@ public final class Raft implements RaftInput {
         }
     }
 
-    @Override
+    /** Handles the answer to an append. The follower has all entries up to {@code index}, or rejects the append. */
     public void onAppendReply(
             final int from,
             final long term,
@@ -376,14 +376,14 @@ public final class Raft implements RaftInput {
         }
     }
 
-    @Override
+    /** Handles a heartbeat. */
     public void onHeartbeat(final int from, final long term, final long commitIndex, final long readRound) {
         if (roles.hearLeader(from, term)) {
             roles.follower().onHeartbeat(commitIndex, readRound);
         }
     }
 
-    @Override
+    /** Handles the answer to a heartbeat. */
     public void onHeartbeatReply(final int from, final long term, final long readRound) {
         final int slot = roles.slotOfFollower(from, term);
         if (slot >= 0) {
@@ -391,7 +391,7 @@ public final class Raft implements RaftInput {
         }
     }
 
-    @Override
+    /** Starts an election immediately and without pre-votes, because the leader transfers its leadership (dissertation, 3.10). */
     public void onTimeoutNow(final int from, final long term) {
         roles.onTimeoutNow(from, term);
     }
@@ -408,23 +408,22 @@ public final class Raft implements RaftInput {
                 : SnapshotVerdict.STALE;
     }
 
-    @Override
+    /** Handles the request of a follower for a snapshot whose last index is at least {@code minIndex}. */
     public void onSnapshotRequest(final int from, final long term, final long minIndex) {
         final int slot = roles.slotOfFollower(from, term);
         if (slot >= 0) {
-            tracker.progressAt(slot).onHeard();
-            tracker.progressAt(slot).onSnapshotRequested(minIndex);
+            roles.leader().onSnapshotRequest(slot, minIndex);
         }
     }
 
-    @Override
+    /** Handles a follower's request to confirm its reads up to {@code readId}; see {@link RaftOutput#sendReadRequest}. */
     public void onReadRequest(final int from, final long term, final long readId, final boolean unanimous) {
         if (roles.isLeaderIn(term)) {
             roles.leader().onReadRequest(from, readId, unanimous);
         }
     }
 
-    @Override
+    /** Handles the confirmation of this follower's reads up to {@code readId}. They can be executed after {@code index} is applied. */
     public void onReadReply(final int from, final long term, final long readId, final long index) {
         if (roles.hearLeader(from, term)) {
             roles.follower().onReadConfirmed(readId, index);

@@ -2,9 +2,8 @@
  * The Raft algorithm. This package has no I/O, clock or thread, and all random numbers come from a seed. It depends only on
  * {@code java.lang} and itself.
  *
- * <p>{@link io.balsa.consensus.Raft} is the entry point. Inputs change its state: a tick, a proposal, the end of a disk write, or a message
- * ({@link io.balsa.consensus.RaftInput}). {@link io.balsa.consensus.Raft#drain} then reports to a {@link io.balsa.consensus.RaftOutput} what
- * must happen.
+ * <p>{@link io.balsa.consensus.Raft} is the entry point. Inputs change its state: a tick, a proposal, the end of a disk write, or a message.
+ * {@link io.balsa.consensus.Raft#drain} then reports to a {@link io.balsa.consensus.RaftOutput} what must happen.
  *
  * <p>Each drain computes the output from the current state. So several changes result in one output, and there is no queue that could
  * overflow. A message that reports the node's state is sent only after that state is durable. For example, the node syncs its vote before

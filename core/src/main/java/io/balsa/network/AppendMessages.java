@@ -4,7 +4,7 @@ import io.balsa.codec.EntryFrame;
 import io.balsa.codec.EntryType;
 import io.balsa.codec.FrameChecksum;
 import io.balsa.codec.sbe.peer.AppendRequestDecoder;
-import io.balsa.consensus.RaftInput;
+import io.balsa.consensus.Raft;
 import io.balsa.log.LogRange;
 import io.balsa.log.LogStore;
 import org.agrona.DirectBuffer;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * nothing.
  */
 final class AppendMessages {
-    private final RaftInput raft;
+    private final Raft raft;
     private final OriginRules origins;
     private final LogStore log;
     private final NetworkCounters counters;
@@ -31,8 +31,7 @@ final class AppendMessages {
     /** Null if this node does not check for terms with two leaders. */
     private @Nullable TermStamps stamps;
 
-    AppendMessages(
-            final RaftInput raft, final OriginRules origins, final LogStore log, final NetworkCounters counters) {
+    AppendMessages(final Raft raft, final OriginRules origins, final LogStore log, final NetworkCounters counters) {
         this.raft = raft;
         this.origins = origins;
         this.log = log;

@@ -4,7 +4,7 @@ import io.balsa.codec.sbe.peer.AppendRequestDecoder;
 import io.balsa.codec.sbe.peer.HeartbeatDecoder;
 import io.balsa.codec.sbe.peer.SnapshotOfferDecoder;
 import io.balsa.codec.sbe.peer.SnapshotPartDecoder;
-import io.balsa.consensus.RaftInput;
+import io.balsa.consensus.Raft;
 
 /**
  * Tells the core that its leader is alive, even if long messages delay the heartbeats.
@@ -22,11 +22,11 @@ final class LeaderSigns {
      */
     static final int MOST_PARTS = 12;
 
-    private final RaftInput raft;
+    private final Raft raft;
     private int leaderId;
     private int partsLeft;
 
-    LeaderSigns(final RaftInput raft) {
+    LeaderSigns(final Raft raft) {
         this.raft = raft;
     }
 

@@ -26,7 +26,7 @@ import io.balsa.codec.sbe.peer.VoteReplyFlagsDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestDecoder;
 import io.balsa.codec.sbe.peer.VoteRequestFlagsDecoder;
 import io.balsa.codec.sbe.peer.ZoneDecoder;
-import io.balsa.consensus.RaftInput;
+import io.balsa.consensus.Raft;
 import io.balsa.log.LogStore;
 import io.balsa.log.Origin;
 import java.lang.System.Logger;
@@ -50,7 +50,7 @@ public final class PeerDispatcher implements FrameHandler {
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
     private static final int UNKNOWN_TEMPLATE = -1;
 
-    private final RaftInput raft;
+    private final Raft raft;
     private final OriginRules origins;
     private final AppendMessages appends;
     private final SnapshotMessages snapshots;
@@ -85,7 +85,7 @@ public final class PeerDispatcher implements FrameHandler {
      * @param groupId id of the Raft group; messages of other groups are rejected
      */
     public PeerDispatcher(
-            final RaftInput raft,
+            final Raft raft,
             final LogStore log,
             final SnapshotMessageHandler snapshots,
             final IndexReportHandler indexReports,
@@ -109,7 +109,7 @@ public final class PeerDispatcher implements FrameHandler {
      * @param origins decides which messages are about this node's log
      */
     public PeerDispatcher(
-            final RaftInput raft,
+            final Raft raft,
             final OriginRules origins,
             final LogStore log,
             final SnapshotMessageHandler snapshots,

@@ -171,7 +171,16 @@ public class PeerPublisher {
         }
         final ByteBuffer entries = isWitness.test(peerId) ? witnessEntries.toSend(range) : range.bytes();
         final int length = entries.remaining();
-        return sender.send(peerId, entries) ? Taken.of(sentCount, length) : Taken.NOTHING;
+        if (!sender.send(peerId, entries)) {
+            return Taken.NOTHING;
+        }
+        onEntriesSent(prevIndex + sentCount);
+        return Taken.of(sentCount, length);
+    }
+
+    /** Reports that the transport has accepted entries up to {@code lastIndex} for a peer. */
+    protected void onEntriesSent(final long lastIndex) {
+        // Optional: a node records the time.
     }
 
     /** Answers an append; see {@link io.balsa.consensus.RaftOutput#sendAppendReply}. */

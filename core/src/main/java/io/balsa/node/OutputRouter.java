@@ -3,7 +3,6 @@ package io.balsa.node;
 import io.balsa.apply.ApplyAgent;
 import io.balsa.consensus.RaftOutput;
 import io.balsa.consensus.Role;
-import io.balsa.consensus.Taken;
 import io.balsa.network.PeerPublisher;
 import io.balsa.network.Transport;
 import io.balsa.node.snapshot.SnapshotWork;
@@ -66,21 +65,8 @@ final class OutputRouter extends PeerPublisher implements RaftOutput {
     }
 
     @Override
-    public long sendAppendRequest(
-            final int peerId,
-            final long term,
-            final long prevIndex,
-            final long prevTerm,
-            final long entriesTerm,
-            final int entryCount,
-            final long commitIndex,
-            final long readRound) {
-        final long taken = super.sendAppendRequest(
-                peerId, term, prevIndex, prevTerm, entriesTerm, entryCount, commitIndex, readRound);
-        if (taken > Taken.EMPTY) {
-            stageTimes.reach(CommandStage.SENT, prevIndex + Taken.entries(taken));
-        }
-        return taken;
+    protected void onEntriesSent(final long lastIndex) {
+        stageTimes.reach(CommandStage.SENT, lastIndex);
     }
 
     @Override

@@ -3,7 +3,10 @@ package io.balsa.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.balsa.codec.EntryType;
-import io.balsa.consensus.RaftInput;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.RecoveredState;
+import io.balsa.consensus.membership.Membership;
 import io.balsa.log.MemoryLogStore;
 import io.balsa.network.inprocess.InProcessNetwork;
 import io.balsa.testing.Allocation;
@@ -66,8 +69,12 @@ class PeerAllocationTest {
     }
 
     /** Counts messages, and asks for the entries of every append request to be written. */
-    private static final class Core implements RaftInput {
+    private static final class Core extends Raft {
         private long messageCount;
+
+        Core() {
+            super(RaftConfig.builder(1).build(), RecoveredState.empty(Membership.ofVoters(1)));
+        }
 
         @Override
         public void onReadRequest(final int from, final long term, final long readId, final boolean unanimous) {

@@ -1,15 +1,22 @@
 package io.balsa.network;
 
-import io.balsa.consensus.RaftInput;
+import io.balsa.consensus.Raft;
+import io.balsa.consensus.RaftConfig;
+import io.balsa.consensus.RecoveredState;
+import io.balsa.consensus.membership.Membership;
 import io.balsa.snapshot.SnapshotId;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
 /** Records the calls of a dispatcher to the core, one line each. Like a core, it decides from which entry on the log is written. */
-final class PeerTranscript implements RaftInput, SnapshotMessageHandler, IndexReportHandler, StateHashHandler {
+final class PeerTranscript extends Raft implements SnapshotMessageHandler, IndexReportHandler, StateHashHandler {
     private final List<String> lines = new ArrayList<>();
     private long writeFrom;
+
+    PeerTranscript() {
+        super(RaftConfig.builder(1).build(), RecoveredState.empty(Membership.ofVoters(1)));
+    }
 
     /** Sets the first index that the core writes to the log, for the next append requests. */
     PeerTranscript writingFrom(final long index) {
