@@ -38,7 +38,7 @@ final class EventImage {
 
     private EventImage() {}
 
-    /** Copies the events, if there are any. */
+    /** Copies the events into the image of the sessions, if there are any. */
     static void add(final SessionEvents events, final SessionImage image) {
         if (events.queueCount() == 0) {
             return;

@@ -278,8 +278,8 @@ public final class ReadQueue {
     /**
      * Removes the current query, which {@link #next} has selected.
      *
-     * <p>This also releases the padding before the query. The padding cannot be released earlier, because the producer
-     * may still read the padding mark to find the query and write its outcome.
+     * <p>This also releases the padding before the query, which must not be released earlier. The producer may still read the padding mark,
+     * in order to find the query and write its outcome.
      */
     public void remove() {
         head.setRelease(currentPosition + ReadRecord.alignedLength(length()));
@@ -296,8 +296,8 @@ public final class ReadQueue {
     }
 
     /**
-     * Writes the outcome into all pending records up to a read id. It continues where the previous call stopped, so frequent calls cost
-     * little.
+     * Writes the outcome into all pending records up to a read id. The method continues where the previous call stopped, so frequent calls
+     * cost little.
      */
     private void settle(final long readId, final long outcome) {
         final long end = tail.getPlain();

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *                forgotten   | applied with reply, or not yet seen   | rejected
  * </pre>
  *
- * <p>Commands may arrive in any order, and the window limits the memory that is needed to track them. A command in the window was applied
- * if and only if its reply is stored here. See section 6.3 of the dissertation.
+ * <p>Commands may arrive in any order. The session accepts only a window of sequence numbers, which limits its memory. A command in the
+ * window was applied if and only if its reply is stored here. See section 6.3 of the dissertation.
  *
  * <p>Threading: the apply thread.
  */
@@ -88,8 +88,8 @@ final class Session {
     }
 
     /**
-     * Returns whether a command is beyond the window. Call this only for a command that the client has not acknowledged. Uses a
-     * subtraction, because an addition could overflow.
+     * Returns whether a command is beyond the window of sequence numbers that the session accepts. Call this only for a command that the
+     * client has not acknowledged. Uses a subtraction, because an addition could overflow.
      */
     boolean isBeyondWindow(final long sequence) {
         return sequence - ackedSequence > window;
@@ -100,7 +100,7 @@ final class Session {
         return replies[slot(sequence)];
     }
 
-    /** Records that a command in the window was applied. */
+    /** Stores the reply of an applied command. The sequence number must be in the session's window. */
     void keep(final long sequence, final int reply) {
         replies[slot(sequence)] = reply;
         newestSequence = Math.max(newestSequence, sequence);
@@ -175,7 +175,7 @@ final class Session {
         return hash;
     }
 
-    /** The loop uses a separate counter, because the sequence number could overflow before the loop ends. */
+    /** Frees the replies up to {@code lastSequence}. The loop uses a separate counter, because a sequence number could overflow. */
     private void freeUntil(final long lastSequence, final ReplyStore store) {
         final long count = lastSequence - ackedSequence;
         for (int i = 1; i <= count; i++) {

@@ -16,13 +16,13 @@ import java.util.Arrays;
 final class TimerIndex {
     private static final int NONE = TimerBuckets.NONE;
     private static final int INITIAL_BITS = 6;
-    /** 0.38 times 2^64. The factor 0.38 is the smaller part of the golden section. */
+    /** Multiplier of the hash function: about 0.38 times 2^64. The factor 0.38 is the smaller part of the golden section. */
     private static final long GOLDEN_SECTION = 0x61C8864680B583EBL;
 
     private final TimerBuckets buckets;
     /** The table has 2^bits chains. The number of timers is at most half the number of chains. */
     private int bits = INITIAL_BITS;
-    /** For each hash chain, the place of its first timer. */
+    /** For each hash chain, the place (position in {@code TimerBuckets}) of its first timer. */
     private int[] heads = emptyChains(INITIAL_BITS);
     /** For the place of each timer, the place of the next timer in the same hash chain. */
     private int[] next = new int[1 << INITIAL_BITS];

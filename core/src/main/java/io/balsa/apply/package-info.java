@@ -46,12 +46,12 @@
  * like the other limits. A response may be too long for the buffers of one node. That node still stores the response, but answers
  * {@code RESPONSE_TOO_LARGE}.
  *
- * <p>Members that run the first release of Balsa ignore the limit in the log and use {@code max.response.bytes}. So the
- * release that created the log decides when the limit in the log takes effect:
+ * <p>Members that run the first release of Balsa ignore the limit in the log and use {@code max.response.bytes}. So the time at which the
+ * limit in the log takes effect depends on the release that created the log:
  *
  * <ul>
- *   <li>If the first entry of the log has an {@link io.balsa.log.LogOrigin origin}, a later release has created the
- *       log. The limit then applies from that entry on.
+ *   <li>If the first entry of the log has an {@link io.balsa.log.LogOrigin origin}, the log was created by a release after the first. The
+ *       limit then applies from that entry on.
  *   <li>In an older log, the leader first waits until all members are connected and support the limit. The limit takes effect with the next
  *       session that is opened. Until then, {@code max.response.bytes} must be the same on all nodes and must not change.
  * </ul>
@@ -117,8 +117,7 @@
  * the limits in the log. So all replicas delete the same events. A request for events waits like a linearizable query. After this wait,
  * even a new leader knows the session and all events that the client has seen.
  *
- * <p>A snapshot stores the events in front of the sessions. A snapshot without events has the format of the first
- * release.
+ * <p>A snapshot stores the events in front of the sessions. A snapshot without events has the format of the first release.
  *
  * <h2>Linearizable reads (section 6.4)</h2>
  *

@@ -70,8 +70,8 @@ final class EntryFileWriter implements AutoCloseable {
     }
 
     /**
-     * Syncs the entries, and then writes and syncs the head with the new length. In the other order, a power cut could leave a file that
-     * looks damaged.
+     * Syncs the entries, and then writes and syncs the head with the new length. In the other order, a power cut could leave a head that
+     * counts missing entries, and the file would look damaged.
      *
      * @return the file with its new head
      */

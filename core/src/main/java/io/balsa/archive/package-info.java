@@ -43,8 +43,8 @@
  * <h2>Time</h2>
  *
  * <p>If the state machine uses the clock of the cluster, the log itself contains the times. For other state machines, a time mark before
- * each batch of entries says when the node applied that batch. The head records the time up to which the archive is complete. If there are
- * no recent entries, this time shows whether the cluster had no writes or the archiving has stopped.
+ * each batch of entries says when the node applied that batch. The head records the time up to which the archive is complete. This time
+ * distinguishes a cluster without recent writes from an archive that is no longer updated.
  *
  * <h2>The node never waits</h2>
  *

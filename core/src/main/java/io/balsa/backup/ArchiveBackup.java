@@ -40,7 +40,7 @@ import org.agrona.collections.MutableReference;
 public final class ArchiveBackup {
     private static final long NO_LIMIT = Long.MAX_VALUE;
     /**
-     * Limits how far a requested time may be after the last time at which the archive was known to be up to date. Later times are rejected.
+     * The archive is known to be complete up to a certain time. A requested time may be at most this much later, or it is rejected.
      */
     private static final long MOST_DOUBT_MS = 5_000;
 
@@ -219,7 +219,7 @@ public final class ArchiveBackup {
 
     private void apply(final Part part, final LogReplay replay, final long lastIndex, final long lastMs) {
         final ReplayRange range = new ReplayRange(replay, lastIndex, lastMs);
-        // Prefer the times in the log: they are more exact than time marks, and equal in the archives of all nodes.
+        // Prefer the times in the log to the archive's time marks. They are more exact, and the same on all nodes.
         final boolean usesMarks = replay.timeMs() == 0 && lastMs < part.span().firstClockMs();
         final MutableReference<TimeMark> mark = new MutableReference<>(new TimeMark(0, 0));
         ArchiveCheck.forEachEntry(
@@ -253,6 +253,6 @@ public final class ArchiveBackup {
         }
     }
 
-    /** A span in the folder of a node. */
+    /** A range of archived entries, and the node whose folder contains it. */
     private record Part(ArchiveReport node, ArchiveSpan span) {}
 }

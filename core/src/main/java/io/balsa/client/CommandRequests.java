@@ -139,9 +139,9 @@ final class CommandRequests {
     }
 
     /**
-     * Returns how many commands may be sent and unanswered. A command that follows an abandoned command waits until all earlier commands
-     * have a result. Only then can its frame acknowledge the sequence of the abandoned command. After that acknowledgement, no node applies
-     * the abandoned command.
+     * Returns the limit for commands that are sent but not answered yet. A command that follows an abandoned command waits until all
+     * earlier commands have a result. Only then can its frame acknowledge the sequence of the abandoned command. After that
+     * acknowledgement, no node applies the abandoned command.
      */
     private int mostSent() {
         return requests.oldest() < lastAbandoned ? requests.leadingCount() : Integer.MAX_VALUE;
@@ -149,8 +149,8 @@ final class CommandRequests {
 
     /**
      * Fails a command if its session is lost, if it is too large for a new leader, or if its deadline has passed.
-     * Requests a session if there is none. Call this after reading the answers of the leader. Otherwise, after a long
-     * time without a poll, this method could request a session although an unread answer reports that one is open.
+     * Requests a session if there is none. Call this after reading the answers of the leader. Otherwise this method could request a session
+     * again, although the answer to the earlier request has already arrived.
      */
     void poll(final long currentNs) {
         nowNs = currentNs;
@@ -222,7 +222,7 @@ final class CommandRequests {
         isDiskFull = false;
     }
 
-    /** Closes the session if the leader is connected. */
+    /** Closes the session if the client is connected to the leader. */
     void close() {
         if (isConnected()) {
             encoder.sessionClose(leader.sendBuffer(), --openCorrelationId, sessionId);
@@ -320,7 +320,7 @@ final class CommandRequests {
     }
 
     /**
-     * Fails the commands that exceed the leader's limit. The leader would close the connection when it receives one of them, and later
+     * Fails the commands that exceed the leader's size limit. The leader would close the connection when it receives one of them, and later
      * commands would never be sent.
      */
     private void giveUpLarge() {
@@ -334,8 +334,8 @@ final class CommandRequests {
     }
 
     /**
-     * Fails a command that the client does not send again. Reports the status {@code hadNoEffect} if the command was certainly not applied.
-     * Otherwise reports {@code OUTCOME_UNKNOWN}.
+     * Fails a command that the client does not send again. Reports the status given in {@code hadNoEffect} if the command was certainly not
+     * applied. Otherwise reports {@code OUTCOME_UNKNOWN}.
      */
     private void giveUp(final long sequence, final ResponseStatus hadNoEffect) {
         if (isInDoubt(sequence)) {

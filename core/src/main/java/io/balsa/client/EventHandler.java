@@ -19,8 +19,8 @@ public interface EventHandler {
     void onEvent(long number, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Called when some events of the current session are lost. This client was too slow or was disconnected for too
-     * long, or the events are larger than the node's setting {@code max.response.bytes}.
+     * Called when some events of the current session are lost. This client may have been too slow, or disconnected for too long. Or the
+     * events are larger than the node's setting {@code max.response.bytes}.
      *
      * @param firstNumber number of the first lost event
      * @param lastNumber number of the last lost event

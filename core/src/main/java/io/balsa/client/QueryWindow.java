@@ -13,14 +13,14 @@ package io.balsa.client;
  */
 final class QueryWindow {
     /**
-     * Limit for the bytes of all expected answers: a quarter of the node's buffer space for one client. The limit is that low because, with
-     * long answers, half of each buffer may stay unused.
+     * Limit for the bytes of all expected answers: a quarter of the node's buffer space for one client. The reserve is needed because long
+     * answers may leave half of each buffer unused.
      */
     private static final int ANSWER_BYTES = 4 << 20;
 
     private int size = ANSWER_BYTES;
 
-    /** Returns how many queries may be sent and unanswered; at least 1. */
+    /** Returns the limit for queries that are sent but not answered yet; at least 1. */
     int size() {
         return size;
     }

@@ -234,7 +234,7 @@ public final class StatusProbe implements AutoCloseable {
             long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
             while (!isAnswered.getAsBoolean() && leftMs > 0) {
                 if (Thread.currentThread().isInterrupted()) {
-                    // A selector does not wait while its thread is interrupted.
+                    // Stop here: a selector does not wait while its thread is interrupted, so the loop would spin.
                     throw new ClientException("interrupted while asking a node: address=" + address);
                 }
                 final InetSocketAddress found = isOpen ? null : lookup.find(address);

@@ -21,7 +21,9 @@ final class Candidate {
     private long grantedMask;
     private long rejectedMask;
     private long unaskedMask;
-    /** Votes that this node got as a candidate in the current term, before it went back to pre-votes. 0 if it was not a candidate. */
+    /**
+     * Bit mask of the votes for this node in the current term, kept after the node has gone back to pre-votes. 0 if it was not a candidate.
+     */
     private long lateMask;
 
     Candidate(final RaftState state, final Membership membership) {
@@ -48,8 +50,8 @@ final class Candidate {
     }
 
     /**
-     * Counts a vote for the current term while this node asks for pre-votes. The vote is ignored if, after asking for it, the node has
-     * restarted or has been leader. In these cases, the node may already have won that election, and must not win it a second time.
+     * Counts a vote for the current term while this node asks for pre-votes. The vote is ignored if the node has restarted or has been
+     * leader since it asked for the vote. In these cases, the node may already have won that election, and must not win it a second time.
      */
     void onLateVote(final int voterId) {
         if (lateMask == 0) {

@@ -71,8 +71,8 @@ final class LeadershipTransfer {
             remember(targetId, false);
             targetId = 0;
         }
-        // An earlier transfer may still be waiting until the next leader is known. Count that transfer as failed,
-        // because it could otherwise wait forever if its target did not win the election.
+        // An earlier transfer may still be waiting until the next leader is known. Count that transfer as failed.
+        // Otherwise it could wait forever if its target did not win the election.
         onLeaderKnown(0);
     }
 
@@ -93,14 +93,14 @@ final class LeadershipTransfer {
         }
     }
 
-    /** Handles the loss of leadership. The id of the next leader shows whether the transfer was successful. */
+    /** Handles the loss of leadership. The id of the next leader will later show whether the transfer was successful. */
     void onDeposed() {
         deposedForId = targetId;
         startedAtTick = clock.now();
         targetId = 0;
     }
 
-    /** Ends the transfer for which this node gave up leadership. The transfer was successful if {@code leaderId} is its target. */
+    /** Ends the transfer for which this node gave up leadership. The transfer succeeded if the new leader is the target of the transfer. */
     void onLeaderKnown(final int leaderId) {
         if (deposedForId != 0) {
             remember(deposedForId, leaderId == deposedForId);

@@ -91,8 +91,8 @@ public class Raft {
     }
 
     /**
-     * Checks a membership change and assigns an index to its entry. The caller must append the entry before the next call on this object,
-     * without calling {@link #onMembershipEntry}.
+     * Checks a membership change and assigns an index to its entry. The caller must append the entry before the next call on this object.
+     * It must not call {@link #onMembershipEntry} for this entry.
      *
      * @return index of the entry, or {@link Refusal#NOT_LEADER}, {@link Refusal#TRANSFERRING}, {@link Refusal#NOT_A_MEMBER},
      *     {@link Refusal#MEMBERSHIP_PENDING}, {@link Refusal#NO_OWN_TERM_COMMIT}, {@link Refusal#JOINT}, {@link Refusal#NOT_JOINT},
@@ -139,7 +139,7 @@ public class Raft {
         return isLeader() ? roles.leader().transferTo(targetId, false) : Refusal.NOT_LEADER;
     }
 
-    /** Like {@link #transferLeadership}, but the target may lack the last entries, which this leader cannot commit. They may be lost. */
+    /** Like {@link #transferLeadership}, but does not wait for the target to get the uncommitted entries, which may then be lost. */
     public int transferWithoutTail(final int targetId) {
         return isLeader() ? roles.leader().transferTo(targetId, true) : Refusal.NOT_LEADER;
     }
@@ -167,7 +167,7 @@ public class Raft {
      * Enables or disables "group commit", which here means that a commit needs a majority, and also copies of the entry in two zones.
      *
      * <p>While only one zone has running voters, nothing is committed. The same holds if all voters of the other zones have lost entries.
-     * These voters count for commits again only after a new leader has committed an entry. Disable group commit until then.
+     * These voters count for commits again only after a new leader has committed an entry. Disable group commit to allow that commit.
      *
      * <p>If {@link Membership#needsTwoZones} is true, each new leader enables group commit. A change that removes this rule also needs a
      * commit. So while no second zone is available, disable group commit on the leader before that change.
@@ -224,7 +224,7 @@ public class Raft {
 
     /**
      * Requests a snapshot from the leader, because the state of this node is lost or may be damaged. Until the snapshot arrives, the node
-     * is neither leader nor candidate, and passes no entries to the state machine. So the snapshot never replaces a newer state.
+     * is neither leader nor candidate, and passes no entries to the state machine. So the state cannot become newer than the snapshot.
      */
     public void requestSnapshot() {
         if (state.role() != Role.FOLLOWER) {
@@ -268,7 +268,7 @@ public class Raft {
         roles.lostEntries().onCommittedElsewhere(index);
     }
 
-    /** Handles a member's report that this node once had all committed entries up to {@code index}. This node may have lost some. */
+    /** Handles a member's report that this node once had all committed entries up to {@code index}. This node may now lack some. */
     public void onRecalled(final long index) {
         if (roles.lostEntries().onReported(index) && state.role() != Role.FOLLOWER) {
             roles.becomeFollower(state.term(), 0);

@@ -40,7 +40,7 @@ public final class Taken {
         return (int) taken & MAX_ENTRIES;
     }
 
-    /** Returns the length of those entries in bytes. */
+    /** Returns the total length of the entries in bytes. */
     public static long bytes(final long taken) {
         return taken >>> ENTRY_BITS;
     }

@@ -40,8 +40,8 @@ final class Voter {
         final boolean free = state.votedFor() == 0 && state.leaderId() == 0;
         if (preVote) {
             // A candidate that already got this node's vote may ask for a pre-vote for the same term. This happens only
-            // if it has lost its disk. Reject such a request, because the candidate must not be leader twice in one
-            // term.
+            // if the candidate has lost its data. Reject such a request, because the candidate must not be leader twice
+            // in one term.
             final boolean granted = acceptable && (free || term > state.term());
             replies.owePreVoteReply(from, granted ? term : state.term(), granted);
             return;

@@ -11,8 +11,8 @@ import org.agrona.concurrent.NanoClock;
  */
 final class RecentRoom implements LongSupplier {
     /**
-     * How long a value is cached, in nanoseconds. The value stays nearly correct, because other programs can write only a few megabytes in
-     * this time.
+     * How long the amount of free disk space is cached, in nanoseconds. The value stays nearly correct, because other programs can write
+     * only a few megabytes in this time.
      */
     static final long GOOD_NS = 10_000_000L;
 

@@ -101,8 +101,8 @@ final class ConnectionAcceptor implements Consumer<SelectionKey>, AutoCloseable 
             }
             hasWarned = false;
         } catch (final IOException e) {
-            // The process has probably run out of file descriptors. The selector would report the listener again at
-            // once, so pause to save CPU time.
+            // The process has probably run out of file descriptors. Pause, because an immediate retry would fail too
+            // and waste CPU time.
             if (!hasWarned) {
                 hasWarned = true;
                 LOGGER.log(Level.WARNING, "cannot accept client connections for now: {0}", e.toString());
@@ -148,8 +148,8 @@ final class ConnectionAcceptor implements Consumer<SelectionKey>, AutoCloseable 
         }
         CloseHelper.quietClose(listener);
         try {
-            // The selector keeps sockets open until it has processed the cancelled keys. Until then, the system would
-            // still accept clients.
+            // The selector keeps sockets open until it has processed the cancelled keys. Without this call, the
+            // operating system would still accept clients.
             selector.selectNow();
         } catch (final IOException e) {
             LOGGER.log(Level.WARNING, "the client port stays open until the node is closed: {0}", e.toString());

@@ -25,11 +25,11 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     enum State {
         /** No client. */
         CLOSED,
-        /** Accepted; the client must send a hello next. */
+        /** The node has accepted the connection, and waits for the client's hello. */
         GREETING,
         /** The handshake is complete; the client may send requests. */
         OPEN,
-        /** Accepted although the connection limit is reached: the client may only ask for the node's status. */
+        /** The connection was accepted although the connection limit is reached. The client may only ask for the node's status. */
         VISITING,
         /**
          * The node sends no new messages, and discards all input. It waits until the client has read the remaining messages and
@@ -73,8 +73,8 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     private boolean writePending;
     private boolean flushQueued;
     /**
-     * Whether the client has read more bytes since the previous call of {@link #waitingSinceNs(long)}. Used only while
-     * the connection is ending.
+     * Whether the client has read any bytes since the previous call of {@link #waitingSinceNs(long)}. Used only while the connection is
+     * ending.
      */
     private boolean readsLastMessages;
 
@@ -224,7 +224,8 @@ final class GatewayConnection implements Consumer<SelectionKey> {
     /** Writes as much as the link accepts. Any remaining bytes are written later, when the link is writable again. */
     void flush() throws IOException {
         final Link current = Objects.requireNonNull(link);
-        // Detect whether the client still reads: a full link accepts more bytes only after the client has read some.
+        // Detect whether the client still reads: a full connection accepts more bytes only after the client has read
+        // some.
         final boolean isLookingForProgress = state == State.ENDING && writePending;
         final long unsentBytes = isLookingForProgress ? unsentBytes() : 0;
         final boolean done = send(current);
@@ -290,7 +291,7 @@ final class GatewayConnection implements Consumer<SelectionKey> {
         return isNew;
     }
 
-    /** Lets the client ask only for the node's status, until the timeout for the client's hello expires. */
+    /** Restricts the client to status requests. The connection ends when the timeout for the client's hello expires. */
     void visit() {
         state = State.VISITING;
     }

@@ -45,7 +45,7 @@ final class KvItemLayout {
     static final int TRANSACTION = 4;
     static final int CHANGES = 5;
 
-    /** Return the records as they were before the operation. */
+    /** The result contains the records as they were before the operation. */
     static final int WITH_PREVIOUS = 1;
     /** A put keeps the current value of the key. */
     static final int KEEP_VALUE = 2;
@@ -55,15 +55,15 @@ final class KvItemLayout {
     static final int KEYS_ONLY = 8;
     /** A read returns only the number of keys, and no records. */
     static final int COUNT_ONLY = 16;
-    /** Also return compacted changes, if the node still has them. */
+    /** The result also contains compacted changes, if the node still has them. */
     static final int WITH_COMPACTED = 32;
 
     /** Bit in the field {@code order} of a read that selects descending order. The other bits are a {@link KvSort}. */
     static final int DESCENDING = 0x80;
 
     /**
-     * Total length of a read's options. Each option has eight bytes. The options are the record limit, four revision bounds, and
-     * the offset at which the returned value starts. Only a read of a single key uses this offset.
+     * Total length of a read's options. Each option has eight bytes. The options are the record limit, four revision bounds, and a start
+     * offset within the value. Only a read of a single key uses this offset.
      */
     static final int READ_OPTIONS_LENGTH = 48;
 
@@ -160,7 +160,7 @@ final class KvItemLayout {
         return buffer.getLong(offset + 16, ORDER);
     }
 
-    /** Returns an option of a read. {@code value} is the offset of the item's value field, which contains the options. */
+    /** Returns an option of a read operation. The options are in the item's value field, which starts at the offset {@code value}. */
     static long option(final DirectBuffer buffer, final int value, final int index) {
         return buffer.getLong(value + index * Long.BYTES, ORDER);
     }

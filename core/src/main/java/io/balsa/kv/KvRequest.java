@@ -101,7 +101,7 @@ final class KvRequest {
         return KvStatus.OK;
     }
 
-    /** Checks a request whose value has a layout of its own, see {@link KvItemLayout}. */
+    /** Checks a request whose value field contains items in the format of {@link KvItemLayout}. */
     private KvStatus checkItems(final int length, final boolean hasMeaning) {
         final KvStatus status = check(length, keyLength == 0 && hasMeaning);
         if (status != KvStatus.OK) {

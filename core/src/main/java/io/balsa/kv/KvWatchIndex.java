@@ -132,7 +132,7 @@ final class KvWatchIndex {
         }
     }
 
-    /** Returns the number of segments. */
+    /** Returns the number of segments into which the watched ranges divide the keys. */
     int segmentCount() {
         return segments.size();
     }

@@ -98,8 +98,8 @@ public final class MemberLookup {
     }
 
     /**
-     * Resolves a name. If the name with changed upper and lower case is not found, also tries the original name, because the hosts file is
-     * case-sensitive on some systems.
+     * Resolves a name. If the changed spelling is not found, tries the original name, because the hosts file is case-sensitive on some
+     * systems.
      */
     private InetSocketAddress resolve(final MemberAddress member, final MemberAddress spelled) {
         final InetSocketAddress found = resolver.apply(spelled);

@@ -41,8 +41,8 @@ final class DirectoryOwner {
     }
 
     /**
-     * Returns whether a node has voted or stored an entry in a directory. If not, a node with another id is allowed to use the directory.
-     * Probably the directory was created with a wrong node id or cluster id.
+     * Returns whether a node has voted or stored an entry in a directory. If not, a node with another id may use the directory, which was
+     * then probably created with a wrong node id or cluster id.
      */
     static boolean hasPromised(
             final Disk disk, final Path path, final StorageIdentity identity, final LogConfig config) {

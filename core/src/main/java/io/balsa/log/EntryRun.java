@@ -9,8 +9,8 @@ import java.util.TreeMap;
 /**
  * Consecutive, undamaged entries in a segment file, as {@link LogSalvage} has found them. A run has at least one entry.
  *
- * <p>Two logs with the same term at an index are equal up to that index (Raft paper, section 5.3). So runs of different nodes can be
- * joined.
+ * <p>Two logs with the same term at an index are equal up to that index (Raft paper, section 5.3). So two runs from different nodes can be
+ * joined where they have the same term at the same index.
  *
  * <p>Threading: immutable once it is returned.
  */
@@ -25,8 +25,7 @@ public final class EntryRun {
 
     /**
      * @param previousTerm term of the entry before the first one. If that term is lost through damage, pass the term of the first entry.
-     *     This is safe: if the previous entry has that term in another log, then one leader has created both that entry and the first entry
-     *     of this run
+     *     This is safe: if another log has the same term at the previous index, then the same leader has created both entries
      */
     EntryRun(final Path file, final long previousTerm) {
         this.file = file;
@@ -69,14 +68,14 @@ public final class EntryRun {
     }
 
     /**
-     * Returns whether the run contains the entry with this index and term, or begins right after that entry. Index and term 0 mean the
+     * Returns whether the run contains the entry with this index and term, or begins right after that entry. Index 0 with term 0 means the
      * start of the log.
      */
     public boolean touches(final long index, final long term) {
         return index == firstIndex() - 1 ? index == 0 || term == previousTerm : term != 0 && term == termAt(index);
     }
 
-    /** Returns whether this run begins inside an earlier run or right after it, and belongs to the same log. */
+    /** Returns whether this range of entries begins inside {@code earlier} or right after it, and belongs to the same log. */
     public boolean continues(final EntryRun earlier) {
         final long first = firstIndex();
         return earlier.firstIndex() < first

@@ -28,15 +28,15 @@ import org.jspecify.annotations.Nullable;
  * cause is not a full disk.
  *
  * <p>Entries that are appended together go into the same segment. Such a group is a single entry, or all entries of a message. The caller
- * first checks that there is room for them. If the group is longer than a segment, the next segment and all later ones become longer. If
- * the spare is too short, a longer file replaces it in one rename. So the file that the manifest names always exists.
+ * first checks that there is room for the group. If the group is longer than a segment, the next segment and all later ones become longer.
+ * If the spare is too short, a longer file replaces it in one rename. So the spare file that the log's manifest lists never disappears.
  *
  * <p>Threading: safe for all threads. The {@link SegmentAgent} calls {@link #step}, and the appender calls the other methods.
  */
 final class SegmentAllocator {
-    /** Minimum bytes per step: about one millisecond of work. A multiple of the {@link StaleSectors} work unit. */
+    /** Minimum bytes to prepare per step: about 1 ms of work. With this size, {@link StaleSectors} writes whole pages of checksums. */
     private static final int LEAST_STEP_BYTES = 2 * StaleSectors.BYTES_PER_PAGE;
-    /** Maximum bytes per step. Equals the largest sync with default settings, so the spare is ready in time under full load. */
+    /** Maximum bytes to prepare per step. Equals the most that one sync writes by default, so the spare keeps up with a full load. */
     private static final int MOST_STEP_BYTES = LogConfig.DEFAULT_BUFFER_BYTES;
     /** Number of steps to skip after a failure. The pause lasts some seconds on an idle node, and less than a second under load. */
     private static final int STEPS_BEFORE_RETRY = 32;
@@ -49,19 +49,19 @@ final class SegmentAllocator {
     private final RetiredSegments retired;
     private final RoomToOverwrite roomToOverwrite;
     private final StaleSectors stale = new StaleSectors();
-    /** Length of the spare in bytes. It differs from {@link #usualBytes} only if the spare uses a file that {@link #remove} has kept. */
+    /** Length of the spare in bytes. Equals {@link #usualBytes}, unless the spare uses a file that {@link #remove} did not delete. */
     private volatile int segmentBytes;
 
     private int usualBytes;
     private long nextSequence;
     private volatile @Nullable LogSegment spare;
-    /** The last spare that was handed to the log, or null after a call of {@code cut}. See {@link #isNextAllowed}. */
+    /** The spare segment that the log took last, or null after {@code cut} has truncated the log. See {@link #isNextAllowed}. */
     private volatile @Nullable LogSegment taken;
 
     private @Nullable DiskFile unfinished;
-    /** Whether the unfinished spare reuses the file of an old segment. */
+    /** Whether the spare segment that is being prepared reuses the file of an old segment. */
     private boolean isReused;
-    /** Whether the unfinished spare uses a file that {@link #remove} has kept. That file already has its disk space. */
+    /** Whether the unfinished spare uses a file that {@link #remove} did not delete. That file already has its disk space. */
     private boolean isKeptFromCut;
 
     private volatile int laidBytes;
@@ -108,8 +108,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Does one step to prepare the spare, if necessary. If free space is short, it first deletes the files that wait to be reused. A
-     * snapshot may need their space. On a copy-on-write file system, the log may also need that space to overwrite files.
+     * Does part of the work to prepare the spare segment, if necessary. If disk space is low, first deletes the old files that were kept
+     * for reuse. A snapshot may need their space. On a copy-on-write file system, the log may also need that space to overwrite files.
      *
      * @param usedBytes used bytes of the active segment
      * @return whether a step was done
@@ -142,8 +142,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Returns whether the spare may be created. Only the last file may lack a header, so the segment before the spare must have its header.
-     * The caller cannot check this in advance, because the log may move to another segment at any time.
+     * Returns whether the spare may be created. A spare has no header, and only the last file may lack one. So the previous segment must
+     * already have its header. The caller cannot check this in advance, because the log may move to another segment at any time.
      */
     private boolean isNextAllowed() {
         final LogSegment last = taken;
@@ -179,8 +179,8 @@ final class SegmentAllocator {
         final int needed = SegmentLayout.fileLength(frameBytes);
         if (needed > segmentBytes) {
             if (isKeptFromCut && unfinished != null) {
-                // First finish the spare in the file that remove() has kept. The disk may have no space for a longer
-                // file, and the first entry of the next leader needs room.
+                // First finish the spare in the existing file that remove() did not delete. The disk may have no space
+                // for a longer file, and the first entry of the next leader needs room.
                 refusal = null;
                 laySpare();
             }
@@ -247,8 +247,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Durably makes a segment the last one of the log. Updates the manifest first, then removes the spare and all later segments. Both
-     * steps happen in one call, because the next spare gets the number of the first removed segment.
+     * Durably makes a segment the last one of the log. Updates the manifest first, then removes the spare and all later segments. No spare
+     * may be created between these steps, because the next spare gets the number of the first removed segment.
      *
      * @param sequence number of the segment
      * @param lastIndex last index that the segment keeps
@@ -278,9 +278,8 @@ final class SegmentAllocator {
 
     /**
      * Deletes the file of a segment that {@code cut} has removed, unless it is the longest removed file. That file is kept for the next
-     * spare. The log has already promised room for the entries that replace the removed ones. If the disk is full, another program could
-     * take the space of a deleted file, and that room would be lost. The spare gets the length of the kept file, and is filled with zeroes
-     * as usual.
+     * spare. The log has already promised room for the entries that replace the removed ones. If all files were deleted, another program
+     * could take that room. The spare gets the length of the kept file, and is filled with zeroes as usual.
      */
     private void remove(final Path file, final int capacity) throws IOException {
         if (unfinished != null && capacity <= segmentBytes) {
@@ -293,7 +292,7 @@ final class SegmentAllocator {
         }
     }
 
-    /** Uses the file that {@link #remove} kept before the last restart for the spare, even if the segment size has changed since then. */
+    /** Prepares the spare in the file that {@link #remove} kept before the last restart. Does so even if the segment size has changed. */
     synchronized void continueKept() throws IOException {
         if (disk.exists(keptPath())) {
             takeKept();
@@ -313,7 +312,7 @@ final class SegmentAllocator {
 
     /**
      * Durably changes the start index of an empty log that has one segment, and keeps its file. The header of the segment is cleared before
-     * the manifest changes, because the header contains the old start. Only the last file may have no header, so later files are removed
+     * the manifest changes, because the header contains the old start. Only the last file may lack a header, so later files are removed
      * first.
      */
     synchronized void restart(final LogSegment only, final long index, final long term) throws IOException {
@@ -325,8 +324,8 @@ final class SegmentAllocator {
     }
 
     /**
-     * Closes the spare. Does not delete its file if the spare is complete, or if {@code remove} has kept the file. The log needs that disk
-     * space after a restart.
+     * Closes the spare segment. Its file stays on disk if the spare is complete, or if it uses a file that {@code remove} did not delete.
+     * The log needs that disk space after a restart.
      */
     synchronized void close() {
         final LogSegment finished = spare;
@@ -435,8 +434,8 @@ final class SegmentAllocator {
             made = new LogSegment(open, identity, nextSequence, new SegmentFile(disk, path, capacity));
             disk.rename(file.path(), path);
         } catch (final OutOfMemoryError e) {
-            // Try again later. Only the direct memory is used up, perhaps by the state machine; the heap is not
-            // affected.
+            // Only the direct memory is used up, perhaps by the state machine. The heap is not affected, so try again
+            // later.
             refused(new IOException(e));
             return;
         } catch (final IOException e) {
@@ -467,7 +466,7 @@ final class SegmentAllocator {
             manifest.segmentMade(nextSequence);
             done = true;
         } catch (final FileSystemException e) {
-            // The directory could not be opened, so no sync has failed, and a retry is safe.
+            // Opening the directory has failed, not syncing it. So a retry is safe.
             refused(e);
             return;
         } finally {

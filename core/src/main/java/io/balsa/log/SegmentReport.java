@@ -56,7 +56,7 @@ public record SegmentReport(
         FULL,
         /** The last segment that has entries. It may end with the bytes of an unfinished write. */
         ACTIVE,
-        /** A spare: it has no header yet. */
+        /** A file that is prepared for the next segment. It has no header yet. */
         SPARE,
         /** The file is missing. */
         MISSING

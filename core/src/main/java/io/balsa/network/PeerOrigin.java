@@ -51,7 +51,7 @@ final class PeerOrigin {
         return origin;
     }
 
-    /** Returns whether the peer's origin is committed. */
+    /** Returns whether the peer's origin (the random id of its log) is committed. */
     boolean isCommitted() {
         return isCommitted;
     }
@@ -61,7 +61,7 @@ final class PeerOrigin {
         return hasSpoken;
     }
 
-    /** Returns whether this node has sent its current origin to the peer. */
+    /** Returns whether this node has sent its current origin (the log's random id) to the peer. */
     boolean isTold() {
         return toldChange == own.changeCount();
     }
@@ -108,8 +108,8 @@ final class PeerOrigin {
     }
 
     /**
-     * Returns whether only one log has an origin, and the other log may once have contained the same origin. An older release may have
-     * deleted the entry with the origin.
+     * Returns whether one of the two logs lacks an origin, but may once have had the same origin as the other log. An older release may
+     * have deleted the entry that held the origin.
      */
     private boolean isUnseen() {
         return own.get().isKnown()
@@ -126,7 +126,7 @@ final class PeerOrigin {
         return origin.isKnown() ? origin.index() : Long.MAX_VALUE;
     }
 
-    /** Marks the peer's log as foreign, which means that it comes from another start of the cluster. */
+    /** Marks the peer's log as foreign, which means that it was created independently of this node's log. */
     void part() {
         kinship = Kinship.FOREIGN;
     }

@@ -122,8 +122,8 @@ final class AddressExchange implements AnnouncementHandler {
     }
 
     /**
-     * Returns whether the protocol version of a node is known to be too old for announcements. The version is known only for this node and
-     * for connected nodes.
+     * Returns whether the protocol version of a node is known to be too old to announce addresses. The version is known only for this node
+     * and for connected nodes.
      */
     boolean isTooOld(final int nodeId) {
         final int version = nodeId == config.nodeId()
@@ -268,8 +268,8 @@ final class AddressExchange implements AnnouncementHandler {
             return isReserved;
         }
         book.merge(announcement);
-        // A member that announces no address never connects to introduce itself. Make it a guest anyway: it may be the
-        // leader, and this node must learn the membership from the leader.
+        // A member that announces no address never connects to introduce itself. Accept it as a guest peer anyway: it
+        // may be the leader, and this node must learn the membership from the leader.
         if (isSilent && nodeId != config.nodeId() && peer(nodeId) == null && book.find(nodeId) != null) {
             admit(nodeId);
             hasNewGuest = true;

@@ -23,7 +23,7 @@ final class ClientTraffic {
     private final StageRecorder stageTimes;
     private final int batch;
     private final TimeHistogram queueTimes = new TimeHistogram();
-    /** Earliest possible arrival time of the waiting requests. */
+    /** The requests that are waiting arrived at this time or later. */
     private long waitingSinceNs;
 
     private boolean hasBacklog;
@@ -55,7 +55,7 @@ final class ClientTraffic {
         return port.takeIn();
     }
 
-    /** Returns whether another thread has a new request. */
+    /** Returns whether another thread has submitted a request that is still waiting. */
     boolean isPending() {
         return port.isPending() || adminRequests.isPending();
     }
@@ -89,7 +89,7 @@ final class ClientTraffic {
         return taken + timeEntries;
     }
 
-    /** Returns how long requests waited until the core accepted them. */
+    /** Returns a histogram of how long requests waited until the core accepted them. */
     TimeHistogram queueTimes() {
         return queueTimes;
     }

@@ -79,7 +79,7 @@ final class FirstElection {
         final boolean mayElectItself = raft.status().isPromotable() && raft.term() == 0 && raft.lastIndex() == 0;
         if (mayElectItself && isAnyNew && !isLeaderAwaited) {
             ticksLeft = waitTicks;
-            // Add one tick, so that the election cannot start just before tick() checks whether a member has a log.
+            // The timeout is one tick longer than the wait, so that tick() first checks whether a member has a log.
             setTimeout(raft, ticksLeft + 1);
         }
     }
@@ -100,9 +100,9 @@ final class FirstElection {
     }
 
     /**
-     * Returns whether this node has heard from a leader, in the current term or an earlier one. The delay must then end, because it extends
-     * the election timeout. After hearing from a leader, a node refuses to vote for one election timeout. So with an endless delay, the
-     * node would never vote again.
+     * Returns whether this node has heard from a leader, in the current term or an earlier one. The delay must then end. A node that has
+     * heard from a leader does not vote until its election timeout has passed, and the delay extends this timeout. So with an endless
+     * delay, the node would never vote again.
      */
     private static boolean hasHeardLeader(final Raft raft) {
         return raft.leaderId() != 0 || raft.status().isBound();

@@ -129,14 +129,14 @@ final class MembershipRequests {
     }
 
     /**
-     * Returns whether enough voters are connected to form a majority after a change. If commits need two zones, these voters must also be
-     * in two zones.
+     * Returns whether enough voters are connected to form a majority after a change. If commits need two zones, the connected voters must
+     * also cover two zones.
      */
     boolean leavesQuorum(final MembershipChange wanted) {
         return neededId(wanted, isConnected) == 0 && zoneRule.allows(wanted);
     }
 
-    /** Returns the id of a joining node whose release is too old, 0 for none. That node would stop immediately after it joins. */
+    /** Returns the id of a joining node whose release is too old, 0 for none. If that node were added, it would stop immediately. */
     private int tooOldId(final MembershipChange wanted) {
         for (int i = 0; i < wanted.operationCount(); i++) {
             final int joiningId = wanted.nodeId(i);
@@ -152,8 +152,8 @@ final class MembershipRequests {
     }
 
     /**
-     * Returns the id of an unavailable voter that the majority would need after a change, 0 for none. After a change that needs this voter,
-     * the cluster could commit nothing, not even the removal of that voter.
+     * Returns the id of an unavailable voter that the majority would need after a change, 0 for none. If the change were made, the cluster
+     * could commit nothing, not even the removal of that voter.
      */
     private int neededId(final MembershipChange wanted, final IntPredicate isAvailable) {
         final Membership now = raft.membership();
@@ -174,8 +174,8 @@ final class MembershipRequests {
     }
 
     /**
-     * Returns the id of a voter that has not reached the given index, and that the majority would need after a change. Returns 0 if there
-     * is none.
+     * Returns the id of a voter whose log has not reached {@code index}, although a majority would need this voter after the change.
+     * Returns 0 if there is none.
      */
     private int neededId(final MembershipChange wanted, final long index) {
         return neededId(wanted, memberId -> {
@@ -254,8 +254,8 @@ final class MembershipRequests {
     /** @param index index of the entry, or a {@link Refusal} */
     private void onProposed(final long index, final VoterAdmission admission) {
         if (index == Refusal.JOINT && admission.wanted().liftsZoneRule()) {
-            // The two-zone rule is already off, so the request succeeds without an entry. An empty entry would end the
-            // joint membership.
+            // The two-zone rule is already off, so the request succeeds without an entry. Do not append an empty entry,
+            // because it would end the joint membership.
             admission.done().complete(raft.membership());
         } else if (index < 0) {
             admission.done().completeExceptionally(refused((int) index, admission));
@@ -307,7 +307,7 @@ final class MembershipRequests {
             return Refusal.NOT_CONNECTED;
         }
         // At the start of its term, the leader does not know which entries the others have. The next two checks can be
-        // skipped then, because the core rejects all changes until an entry of this term is committed.
+        // skipped at that time, because the core rejects all changes until an entry of this term is committed.
         final boolean hasBegun = raft.status().termAt(raft.commitIndex()) == raft.term();
         if (hasBegun && neededId(change, storedIndex) != 0) {
             return Refusal.NOT_CAUGHT_UP;
@@ -340,8 +340,8 @@ final class MembershipRequests {
         }
         confirmationOwed = changesQuorum(before, now);
         if (confirmationOwed) {
-            // The confirmation is normally an empty entry, but that entry would end a joint membership. In a joint
-            // membership, only a change of the two-zone rule needs a confirmation, so append that change again.
+            // The confirmation is normally an empty entry, but that entry would end a joint membership. So in a joint
+            // membership, repeat the change of the two-zone rule instead. No other change needs a confirmation there.
             confirmation = now.isJoint() ? MembershipChange.twoZones(now.needsTwoZones()) : VoterAdmission.NOTHING;
             return;
         }
@@ -377,7 +377,10 @@ final class MembershipRequests {
                 (!raft.isLeader() || raft.term() != change.term()) && forsake(change.done(), "leadership was lost"));
     }
 
-    /** Called while this leader cannot commit. This may last long, so all pending changes in the log end with an unknown outcome. */
+    /**
+     * Called while this leader cannot commit. This may last long, so the method reports an unknown outcome for all changes that are in the
+     * log but not complete.
+     */
     void onStuck() {
         changes.removeIf(change -> forsake(
                 change.done(), "the other members store no entries: their disks may be full or a zone may be down"));

@@ -31,7 +31,7 @@ final class Newcomers {
     /**
      * Returns the id for a new node.
      *
-     * @param wantedId the requested id, or 0 for an id that no node has had, as far as this node knows
+     * @param wantedId the requested id, or 0 to get an id that was never used, as far as this node knows
      * @throws IllegalArgumentException if the id is in use, or no node can join this cluster; the message says what to do
      */
     int chooseId(final int wantedId) {

@@ -48,7 +48,10 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>Threading: one owner. Each created agent is run by one thread, see {@link ThreadingMode}.
  */
 final class NodeParts implements AutoCloseable {
-    /** Id of the only Raft group of a node. Each message contains this id, so that the protocol allows several groups in one process. */
+    /**
+     * Id of the only Raft group of a node. Each message contains this id, so that the protocol could also support several groups in one
+     * process.
+     */
     static final int GROUP_ID = 0;
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();

@@ -7,8 +7,8 @@ import org.agrona.concurrent.NanoClock;
  * Lets a thread check for work repeatedly for a limited time before it sleeps. Work that arrives during this time needs no wake-up by the
  * operating system. A wake-up usually costs more than the work itself.
  *
- * <p>The spinning time starts when the last work has ended. If a sleep ends without work, the thread sleeps again immediately, so an unused
- * thread does not spin. Threading: one thread.
+ * <p>The spinning time starts when the last work has ended. If the thread wakes up and finds no work, it sleeps again immediately. So an
+ * idle thread does not spin. Threading: one thread.
  */
 final class SpinningIdle implements IdleStrategy {
     private final NanoClock clock;

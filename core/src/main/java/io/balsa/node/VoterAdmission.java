@@ -12,8 +12,8 @@ import java.util.function.IntPredicate;
 import java.util.function.ToLongFunction;
 
 /**
- * A membership change that waits until its new voters have the whole log. The change also waits for an existing voter that lacks the log,
- * if there would be no majority without that voter. For example, the voter may have lost its disk.
+ * A membership change that waits until its new voters have the whole log. An existing voter may also lack the log, for example after it has
+ * lost its disk. The change then waits for that voter too, if a majority needs it.
  *
  * <p>A voter without the log could leave the cluster permanently without a leader. For example, node 1 is the only voter and adds node 2,
  * whose disk was emptied. Node 2 does not vote until it has all entries. If node 1 crashes before that, it cannot become leader again,
@@ -111,7 +111,7 @@ final class VoterAdmission {
         return absentTicks;
     }
 
-    /** Returns the id of a new voter that is not connected, 0 for none. Without that voter, the others might not reach a majority. */
+    /** Returns the id of a new voter that is not connected, or 0 if there is none. The connected voters alone might not be a majority. */
     int absentId() {
         return newVoter(isConnected.negate());
     }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * membership. The documentation of this package describes how else a witness differs from a full node.
  *
  * <p>A witness joins as a learner, like any node. While it is a learner, it may get entries that the leader then loses in a crash. The
- * witness would then vote for no candidate, because its log is longer than theirs. So a witness is added only if the <em>full</em> voters,
- * which store the data, are a majority without the witness.
+ * witness would then reject all candidates, because its log is longer than their logs. So a witness is added only if the <em>full</em>
+ * voters, which store the data, are a majority without the witness.
  *
  * <p>Threading: the consensus duty cycle.
  */
@@ -135,8 +135,8 @@ final class WitnessRule {
     }
 
     /**
-     * Returns a form of the change that is safe with the current membership. While witnesses remain, a full voter (one that stores data) is
-     * removed only through a joint membership.
+     * Returns a form of the change that is safe with the current membership. If the membership still has witnesses, a full voter (one that
+     * stores data) is removed only through a joint membership.
      */
     MembershipChange safeForm(final MembershipChange change) {
         final Membership now = raft.membership();

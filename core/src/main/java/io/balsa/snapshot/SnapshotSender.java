@@ -58,7 +58,7 @@ public final class SnapshotSender implements AutoCloseable {
      * finished. If a node asks again later and the file no longer exists, it gets a newer snapshot.
      */
     private static final long MOST_IDLE_NS = TimeUnit.MINUTES.toNanos(10);
-    /** Used instead of {@code MOST_IDLE_NS} for a deleted file whose space the next snapshot may need. */
+    /** Replaces {@code MOST_IDLE_NS} if the open file is already deleted, and the next snapshot may need its disk space. */
     private static final long MOST_IDLE_ON_SMALL_DISK_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final SnapshotStore store;
@@ -92,7 +92,9 @@ public final class SnapshotSender implements AutoCloseable {
         }
     }
 
-    /** Returns whether the file was deleted, and the next snapshot may need the space that closing the file would free. */
+    /**
+     * Returns whether the open file is already deleted, and the next snapshot may need its space. Only closing the file frees the space.
+     */
     private boolean usesNeededSpace(final Request request) {
         return store.find(request.id) == null
                 && store.spareBytes() < request.reader.file().length();

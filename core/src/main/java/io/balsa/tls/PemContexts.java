@@ -66,8 +66,8 @@ final class PemContexts implements Supplier<SSLContext> {
     }
 
     /**
-     * Switches to the new files. The new list of authorities is used even if the new certificate is rejected. This matters if the operator
-     * has removed an authority because its key was stolen.
+     * Switches to the new files. The new list of certificate authorities is used even if the new certificate is rejected, because the
+     * operator may have removed an authority whose key was stolen.
      */
     private void renew(final PemFiles.Content current) {
         try {

@@ -26,7 +26,7 @@ import org.agrona.CloseHelper;
  */
 public final class EtcdGateway implements KvGateway {
     private static final System.Logger LOGGER = System.getLogger(EtcdGateway.class.getName());
-    /** Number of bytes by which a command of the store may be longer than the etcd request that it comes from. */
+    /** Maximum number of bytes that are added when an etcd request is converted to a command of the store. */
     private static final int COMMAND_OVERHEAD_BYTES = 1 << 16;
 
     private static final int MAX_THREADS = 4;
@@ -36,7 +36,7 @@ public final class EtcdGateway implements KvGateway {
      */
     private static final long MAX_WATCH_PAUSE_MS = 1000;
 
-    /** A compaction does not cancel a watch if the watch is behind by less than this many bytes of changes. */
+    /** A watch survives a compaction if it lags behind by less than this many bytes of changes. */
     private static final long WATCH_LAG_BYTES = 8 << 20;
 
     /** Creates the gateway; it does nothing until it is started. */
@@ -70,7 +70,7 @@ public final class EtcdGateway implements KvGateway {
     /** A gateway with its port and its access to the store. */
     static final class Running implements AutoCloseable {
         private final NodeStoreAccess store;
-        /** Runs blocking tasks: changes of the members and of the rights, logins, snapshots and hashes. */
+        /** Runs blocking tasks: changes of members and permissions, logins, snapshots and hashes. */
         private final ExecutorService changes =
                 Executors.newFixedThreadPool(MAX_THREADS, new DefaultThreadFactory("balsa-etcd-changes", true));
 
@@ -100,8 +100,8 @@ public final class EtcdGateway implements KvGateway {
             methods.addAll(cluster.methods());
             methods.addAll(new MaintenanceService(node, store, headers, cluster, changes).methods());
             methods.replaceAll(method -> method.checking(absence::check));
-            // Use few threads: the node needs processors, too, and a few busy threads are woken less often than many
-            // idle ones.
+            // Use few threads, because the node needs processors, too. Also, a few busy threads need fewer wake-ups
+            // than many idle ones.
             final int threads = Math.min(MAX_THREADS, (Runtime.getRuntime().availableProcessors() + 1) / 2);
             final InetSocketAddress address =
                     new InetSocketAddress(node.config().listening().host(), settings.port());

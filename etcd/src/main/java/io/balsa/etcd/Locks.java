@@ -85,8 +85,8 @@ final class Locks {
             final byte[] name, final long leaseId, final byte[] value, final CompletableFuture<ClientKey> acquired) {
         final KvLockKeys keys = new KvLockKeys(name);
         final byte[] key = keys.key(leaseId);
-        // To find the holder, the store must read the keys of all waiting clients. That is expensive, so look for the
-        // holder only if this client already has a key, and so could be the holder.
+        // To find the holder, the store must read the keys of all waiting clients. That is expensive. So do it only if
+        // this client already has a key, and may therefore be the holder.
         final KvTxn transaction = KvTxn.create()
                 .then(
                         KvTxn.create()
@@ -118,8 +118,8 @@ final class Locks {
     }
 
     /**
-     * Waits until a client holds the lock. If the client gets an error or cancels the call, its key is deleted. Without that deletion, the
-     * client would get the lock without expecting it. The key remains if another call, such as a retry, has written it afterwards.
+     * Waits until a client holds the lock. If the client gets an error or cancels the call, its key is deleted. Otherwise the client could
+     * later get the lock and not know it. The key is not deleted if a later call, such as a retry, has written it again.
      *
      * @param written revision at which this call has written the key
      */
@@ -163,7 +163,7 @@ final class Locks {
 
     /**
      * Checks that the client's key still exists. If the key is gone, the next client may hold the lock already. If another call has written
-     * the key after this call, this method writes the key again. Otherwise the other call would delete the key if it fails.
+     * the key after this call, this method writes the key again. Otherwise a failure of that other call would delete the key.
      */
     private CompletionStage<Void> confirm(final ClientKey own, final long written) {
         final byte[] query = KvLockKeys.own(own.key, own.token).toQuery();
@@ -183,7 +183,7 @@ final class Locks {
         });
     }
 
-    /** Releases a lock, or stops waiting for it. The result is the newest revision. */
+    /** Releases a lock, or stops waiting for it. The result is the newest revision of the store. */
     CompletionStage<Long> release(final ClientKey own) {
         return delete(own, own.isHeld());
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One watch of a client. Translates the changes in its key range to etcd's events.
  *
- * <p>Threading: the hub calls the methods of {@link KvWatcher}, and the stream calls all other methods.
+ * <p>Threading: the {@code KvWatchHub} calls the methods of {@link KvWatcher}, and the stream calls all other methods.
  */
 final class Watch implements KvWatcher {
     private final WatchStream stream;
@@ -130,7 +130,8 @@ final class Watch implements KvWatcher {
     }
 
     /**
-     * Returns the record from before the transaction. If a transaction puts a key and deletes it, etcd shows this record for both events.
+     * Returns the key's record from before the transaction. If a transaction puts a key and then deletes it, etcd reports this record as
+     * the previous one in both events.
      */
     private static @Nullable KvRecord beforeRevision(final KvChange change, final List<KvChange> all) {
         final KvRecord previous = change.previous();

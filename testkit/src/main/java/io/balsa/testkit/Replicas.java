@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the replicas of one run get the same results from the same commands. The first node that applies a command defines the
- * expected result for all others. The state of that node is complete: it has applied all earlier commands, or has loaded a snapshot that
- * contains them.
+ * expected result for all others. The state of that node is complete, because the node has applied all earlier commands, or has loaded a
+ * snapshot that contains them.
  *
  * <p>Threading: one thread.
  */
@@ -26,8 +26,8 @@ final class Replicas<C, Q, R> {
     private final boolean comparesAll;
     private final Map<Long, Applied> applied = new HashMap<>();
     /**
-     * During an upgrade, two builds apply each command. {@link #applied} keeps the outcome on the build that applied it first. This map
-     * keeps the outcome on the other build.
+     * During an upgrade, two builds apply each command. {@link #applied} keeps the outcome from the build that applied the command first.
+     * This map keeps the outcome from the other build.
      */
     private final Map<Long, Applied> appliedByOthers = new HashMap<>();
 
@@ -62,8 +62,8 @@ final class Replicas<C, Q, R> {
             long events,
             long timers) {
         /**
-         * Returns whether two outcomes are equal. Between different builds, the hash of the state may differ, because they may save the
-         * same state in different ways.
+         * Returns whether two outcomes are equal. The hash of the state may differ between two builds, because the builds may save the same
+         * state in different ways.
          */
         private boolean isSame(final Applied other) {
             return reason().equals(other.reason())
@@ -136,7 +136,7 @@ final class Replicas<C, Q, R> {
                         .encode(service.queries().apply(new Random(StateHash.mix(seed, -queryCount))));
     }
 
-    /** Reports a problem, which ends the run. The node may catch the returned error, so {@code check} throws it again. */
+    /** Reports a problem, which ends the run. The node may catch the returned error, so {@code check} throws the error again. */
     AssertionError fail(final String text, final @Nullable Throwable cause) {
         if (problem == null) {
             problem = new AssertionError(text, cause);

@@ -226,8 +226,8 @@ public final class Simulated<C, Q, R> {
     }
 
     /**
-     * Returns whether both problems are of the same kind. A problem of the service is a plain {@code AssertionError}; other problems have a
-     * subclass.
+     * Returns whether both problems are of the same kind. A problem of the tested state machine is a plain {@code AssertionError}; other
+     * problems have a subclass.
      */
     private static boolean isSame(final AssertionError problem, final @Nullable AssertionError other) {
         return other != null && other.getClass() == problem.getClass();
@@ -251,7 +251,10 @@ public final class Simulated<C, Q, R> {
         return new AssertionError(String.join("\n", lines), problem);
     }
 
-    /** Writes the page to the folder for build results. This is Gradle's folder {@code build} if it exists, and otherwise {@code target}. */
+    /**
+     * Writes the HTML page of a run to the folder for build results. That folder is Gradle's folder {@code build} if it exists, and
+     * otherwise {@code target}.
+     */
     private String writePage(final ServiceRun run, final String intro) {
         final String name;
         try (StateMachine machine = service.machines().get()) {

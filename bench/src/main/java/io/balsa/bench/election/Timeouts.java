@@ -9,7 +9,7 @@ import java.util.List;
  * @param mostMs longest timeout; if it equals {@code leastMs}, timeouts are not random
  */
 public record Timeouts(int leastMs, int mostMs) {
-    /** The timeouts for the upper graph of the paper's figure, ordered from the least to the most random. */
+    /** The timeouts for the upper graph of figure 16 in the Raft paper, ordered from the least to the most random. */
     public static final List<Timeouts> RANDOMNESS = List.of(
             new Timeouts(150, 150),
             new Timeouts(150, 151),
@@ -29,7 +29,7 @@ public record Timeouts(int leastMs, int mostMs) {
             new Timeouts(100, 200),
             new Timeouts(150, 300));
 
-    /** Returns the name of the line, such as {@code 150-155}. */
+    /** Returns the name of this range in the graph, such as {@code 150-155}. */
     public String name() {
         return leastMs + "-" + mostMs;
     }

@@ -28,7 +28,7 @@ final class EndlessCommands implements LogCursor {
     private final SessionOpenEntryEncoder open = new SessionOpenEntryEncoder();
     private final TimeEntryEncoder time = new TimeEntryEncoder();
     private final int payloadBytes;
-    /** Number of log entries for each command: 2 with time entries, otherwise 1. */
+    /** Number of log entries for each command: 2 if each command has an extra entry that holds the time, otherwise 1. */
     private final int step;
 
     private long index;
@@ -80,7 +80,7 @@ final class EndlessCommands implements LogCursor {
             length = time.limit();
         } else {
             type = EntryType.COMMAND;
-            // The session's id is the index of the entry that opened it.
+            // The session id is 1, the index of the entry that opened the session.
             command.wrapAndApplyHeader(buffer, 0, header)
                     .sessionId(1)
                     .sequence(sequence)

@@ -27,7 +27,7 @@ public class SessionTableBenchmark {
     @Param({"16", "256", "4096", "65536"})
     public int replyBytes;
 
-    /** Number of sessions that take turns. */
+    /** Number of sessions. They send their commands in turn. */
     @Param({"1", "1000"})
     public int sessionCount;
 
@@ -43,7 +43,8 @@ public class SessionTableBenchmark {
         for (int sessionId = 1; sessionId <= sessionCount; sessionId++) {
             sessions.open(sessionId, WINDOW, sessionCount, 0);
         }
-        // Run commands until each session holds its highest number of replies. Then the benchmark allocates nothing.
+        // Run commands until each session holds the maximum number of replies. The measured calls then allocate
+        // nothing.
         for (int i = 0; i < 2 * KEPT * sessionCount; i++) {
             command();
         }

@@ -18,7 +18,7 @@ final class PeerFolders implements AutoCloseable {
     private final NodeFolder buffers;
 
     /**
-     * Creates both folders.
+     * Creates a folder for the data and a folder for buffers. The second folder is in memory, if possible.
      *
      * @param place directory for the data
      * @throws IOException if a folder cannot be created

@@ -104,7 +104,7 @@ public final class Stacks {
     }
 
     /**
-     * Writes the lines.
+     * Writes the stacks to a file, one line each.
      *
      * @throws IOException if the file cannot be written
      */

@@ -100,8 +100,8 @@ final class StageBars {
     }
 
     /**
-     * Returns the start of the bar for the leader's own sync. That sync starts together with the second stage, and runs in
-     * parallel with the stages.
+     * Returns the start of the bar for the leader's own sync. That sync starts together with the second stage, and runs in parallel with
+     * the later stages.
      */
     private static double beginOfBeside(final StageRecord.Group group) {
         return group.partsNs().get(0);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodeProperties effective settings of each node, without its id and addresses
  * @param hiccup how late sleeping threads woke up on the idle machine
  * @param probes measurements of the machine, in order of time
- * @param limit time that this machine itself needs for a typical durable commit, as a range over all probes
+ * @param limit time that the hardware alone needs for a typical durable commit, as a range over all probes
  * @param knee the search for the highest rate that meets a latency objective; null if the profile does not ask for this search
  */
 public record RunRecord(

@@ -16,11 +16,11 @@ import java.util.List;
  */
 public record StageRecord(
         String load, int nodeId, int every, LatencySummary total, List<Part> parts, List<Group> groups, String hlog) {
-    /** Bounds of the group of all commands, in percent. */
+    /** The percentiles that bound the group of all commands. */
     public static final List<Double> ALL = List.of(0.0, 100.0);
-    /** Bounds of the group of typical commands: the middle tenth. */
+    /** The typical commands are those whose total time is between these two percentiles. */
     public static final List<Double> TYPICAL = List.of(45.0, 55.0);
-    /** Bounds of the group of the slowest 1%. */
+    /** The percentiles that bound the slowest 1% of the commands. */
     public static final List<Double> SLOWEST = List.of(99.0, 100.0);
 
     /**

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LoadSpec(
         String name, int outstanding, @Nullable Arrivals arrivals, double warmupSeconds, double seconds) {
-    /** Returns the closed loops of a profile. */
+    /** Returns the closed-loop loads that the settings define. */
     static List<LoadSpec> closedLoops(final BenchSettings settings) {
         final List<LoadSpec> specs = new ArrayList<>();
         for (final int outstanding : settings.integers(BenchSetting.CLOSED_OUTSTANDING)) {
@@ -29,7 +29,7 @@ public record LoadSpec(
         return specs;
     }
 
-    /** Returns the open loops of a profile. */
+    /** Returns the open-loop loads that the settings define. */
     static List<LoadSpec> openLoops(final BenchSettings settings) {
         final List<LoadSpec> specs = new ArrayList<>();
         for (final int rate : settings.integers(BenchSetting.OPEN_RATES)) {
@@ -38,7 +38,7 @@ public record LoadSpec(
         return specs;
     }
 
-    /** Returns an open loop with the arrival pattern of a profile. */
+    /** Returns an open-loop load with the arrival pattern from the settings. */
     static LoadSpec open(final String name, final BenchSettings settings, final int rate, final double seconds) {
         final Arrivals arrivals = settings.text(BenchSetting.OPEN_ARRIVALS).equals("poisson")
                 ? Arrivals.poisson(rate, settings.integer(BenchSetting.OPEN_SEED))
@@ -46,7 +46,7 @@ public record LoadSpec(
         return new LoadSpec(name, 0, arrivals, settings.seconds(BenchSetting.OPEN_WARMUP_SECONDS), seconds);
     }
 
-    /** Returns a closed loop for the warm-up, with the highest number of outstanding commands of the profile's loads. */
+    /** Returns a closed-loop load for the warm-up. It has as many outstanding commands as the largest closed-loop load in the settings. */
     static LoadSpec warmup(final BenchSettings settings) {
         final int outstanding = settings.integers(BenchSetting.CLOSED_OUTSTANDING).stream()
                 .mapToInt(Integer::intValue)

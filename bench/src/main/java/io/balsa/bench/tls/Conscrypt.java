@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Installs Conscrypt, a security provider that calls BoringSSL, as the JVM's first provider. Balsa does not depend on
- * Conscrypt. Balsa uses the provider that comes first in the JVM's list.
+ * Installs Conscrypt, a security provider that calls BoringSSL, as the JVM's first provider. Balsa then uses Conscrypt without depending on
+ * it, because Balsa takes the first provider in the JVM's list.
  */
 public final class Conscrypt {
     private static final String PROVIDER = "org.conscrypt.OpenSSLProvider";

@@ -8,7 +8,7 @@ public final class ParetoFront {
     private ParetoFront() {}
 
     /**
-     * Finds the front.
+     * Finds the Pareto front.
      *
      * @param costs one row for each item; less is better in every column
      * @return whether each item is on the front

@@ -4,17 +4,17 @@ package io.balsa.bench.tune;
  * Divides the available time between the phases of a search.
  *
  * @param trialSeconds duration of one trial
- * @param screenBlocks number of blocks in the screen, each with {@link ScreenDesign#TRIALS} trials; a failed trial is repeated once, and
- *     the plan does not count repetitions
- * @param raceTrials number of trials in the race, including those of the profile
- * @param challengers number of challengers at the start of the race
+ * @param screenBlocks number of blocks in the screening phase, each with {@link ScreenDesign#TRIALS} trials; a failed trial is repeated
+ *     once, and the plan does not count repetitions
+ * @param raceTrials number of trials in the race phase, including the trials with the unchanged settings
+ * @param challengers number of alternative settings at the start of the race
  * @param confirmBlocks lowest number of blocks in the confirmation, each with three trials; the confirmation also gets the trials that the
  *     race does not need
  */
 public record TunePlan(double trialSeconds, int screenBlocks, int raceTrials, int challengers, int confirmBlocks) {
     /**
-     * Highest number of blocks in the screen. The second block tries the second alternative value of each factor. More blocks would add too
-     * little information for their cost.
+     * Maximum number of blocks of trials in the screening phase. The second block tries the second alternative value of each factor. More
+     * blocks would add too little information for their cost.
      */
     private static final int MOST_SCREEN_BLOCKS = 2;
 
@@ -23,7 +23,7 @@ public record TunePlan(double trialSeconds, int screenBlocks, int raceTrials, in
     private static final int FEWEST_CHALLENGERS = 2;
     private static final double CONFIRM_SHARE = 0.3;
 
-    /** Trials in a block of the confirmation. */
+    /** Number of trials in each block of the {@code Confirmation} phase. */
     static final int CONFIRM_TRIALS = 3;
 
     /**
@@ -43,7 +43,7 @@ public record TunePlan(double trialSeconds, int screenBlocks, int raceTrials, in
         return new TunePlan(trialSeconds, screenBlocks, Math.max(left, fewestRaceTrials), challengers, confirmBlocks);
     }
 
-    /** Returns the number of all trials. */
+    /** Returns the total number of trials. */
     public int trials() {
         return screenBlocks * ScreenDesign.TRIALS + raceTrials + confirmBlocks * CONFIRM_TRIALS;
     }

@@ -10,7 +10,7 @@ import java.io.IOException;
 /**
  * Encodes messages of Protocol Buffers. The entries of maps are sorted, so that equal messages give equal bytes.
  *
- * <p>An old build skips fields that it does not know. It would apply a command as if the new field were not there. So declare that a
+ * <p>An old build skips fields that it does not know. So if you add a field to a command, the old build would ignore it. Declare that a
  * command with a new field {@link io.balsa.typed.Codecs#needing needs} a new command version.
  *
  * <p>Threading: immutable.

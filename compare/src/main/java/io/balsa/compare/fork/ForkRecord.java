@@ -104,7 +104,7 @@ public record ForkRecord(
                 failure);
     }
 
-    /** Returns class, method and parameters. Only forks with the same key are compared. */
+    /** Returns the key of the benchmark: its class, method and parameters. Only forks with the same key are compared. */
     public String key() {
         return parameters.isEmpty() ? benchmark : benchmark + parameters;
     }

@@ -37,7 +37,7 @@ public final class Ancestry {
         return ancestry;
     }
 
-    /** Adds a commit. The argument names the commit first, and then its parents. The parents must have been added before. */
+    /** Adds a commit. The list {@code line} contains the commit first, and then its parents. The parents must have been added before. */
     private void add(final List<String> line) {
         final List<String> own = line.subList(1, line.size());
         parents.put(line.get(0), own);

@@ -34,7 +34,7 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     private static final double BETWEEN_RUNS = Math.log(1.10);
 
     /**
-     * Figures with an equal key form a row.
+     * Identifies a history: figures with an equal key belong to the same history.
      *
      * @param fingerprint name of the hardware
      * @param java version of the JVM, without its build number
@@ -57,8 +57,8 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
     /**
      * A figure, with the measurement that it belongs to.
      *
-     * @param isJoined whether this point is comparable with the previous point. It is false if no chain of comparisons joins their commits,
-     *     because the speed of the machine may have changed between them
+     * @param isJoined whether this point is comparable with the previous point. It is false if no chain of comparisons connects the two
+     *     commits. The speed of the machine may then have changed between the measurements
      */
     public record Point(HistoryRecord record, Figure figure, boolean isJoined) {}
 
@@ -68,8 +68,8 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
      * @param at index of the first point of the new level
      * @param before the previous level
      * @param after the new level
-     * @param isOfCommit whether both levels were measured together, which shows that the code caused the change. Otherwise the machine may
-     *     also be the cause
+     * @param isOfCommit whether both levels were measured together. If so, the code caused the change. If not, the machine may have caused
+     *     it
      * @param rangeStart the last measured commit of the previous level. It is set only if unmeasured commits follow that commit, so that
      *     one of them may be the cause; otherwise it is {@code null}
      */
@@ -89,14 +89,14 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
             return Math.log(after / before);
         }
 
-        /** Returns whether the previous level was better. */
+        /** Returns whether the new level is worse than the previous one. */
         public boolean isWorse(final Better better) {
             return better == Better.LESS ? after > before : after < before;
         }
     }
 
     /**
-     * Creates the rows from measurements.
+     * Creates the histories (rows) from measurements.
      *
      * @param records measurements, in any order
      * @param wanted selects metrics by name
@@ -167,7 +167,8 @@ public record MetricHistory(Key key, List<Point> points, List<Change> changes) {
 
     /**
      * Returns the changes between complete benchmark runs. Two runs never take place at the same time, so a difference between them may
-     * come from the machine instead of the code. Therefore only large and lasting changes are reported, and no commit is blamed.
+     * come from the machine instead of the code. Therefore only large and lasting changes are reported, and they are not attributed to a
+     * commit.
      */
     private static List<Change> ofRuns(final List<Point> points) {
         final double[] logs =

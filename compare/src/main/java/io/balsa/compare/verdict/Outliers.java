@@ -14,11 +14,11 @@ public final class Outliers {
 
     /** The position of a value relative to the others. */
     public enum Label {
-        /** At most 1.5 interquartile ranges from the quartiles. */
+        /** Between the quartiles, or at most 1.5 interquartile ranges outside them. */
         INSIDE,
-        /** More than 1.5 but at most 3 interquartile ranges from the quartiles. */
+        /** More than 1.5 but at most 3 interquartile ranges outside the quartiles. */
         OUTSIDE,
-        /** More than 3 interquartile ranges from the quartiles. */
+        /** More than 3 interquartile ranges outside the quartiles. */
         FAR_OUT
     }
 

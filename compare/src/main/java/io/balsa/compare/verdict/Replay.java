@@ -41,7 +41,8 @@ public final class Replay {
     /**
      * Creates replays.
      *
-     * @param recording forks that took turns, in any order; at least one block must contain both identical arms
+     * @param recording forks that were measured in turns, in any order; at least one block must contain forks of both {@code ARM_A} and
+     *     {@code ARM_SAME}
      * @param seed seed for all random decisions
      */
     public Replay(final List<ForkRecord> recording, final long seed) {
@@ -76,7 +77,7 @@ public final class Replay {
      */
     public record Answers(double slower, double notSlower, double open) {
         /**
-         * Counts the answers.
+         * Counts how often the comparisons gave each answer.
          *
          * @param comparisons all verdicts of each comparison
          */
@@ -103,7 +104,7 @@ public final class Replay {
      * Compares identical code with itself.
      *
      * @param count number of comparisons
-     * @param slowdown factor for the times of B in one random benchmark of each comparison; 1 for none
+     * @param slowdown factor by which the times of arm B are multiplied, in one random benchmark of each comparison; 1 for no slowdown
      * @return all verdicts of each comparison
      */
     public List<List<Verdict>> compare(final int count, final double slowdown, final Question question) {

@@ -55,7 +55,7 @@ final class Stability {
                         + " during the measurement; warm up longer");
     }
 
-    /** Returns the change from the first to the second half of a fork's measured iterations, as a logarithm. */
+    /** Returns how the time changed from the first to the second half of a fork's measured iterations, as the logarithm of a ratio. */
     private static double trend(final ForkRecord fork) {
         final double[] times = fork.iterations().stream()
                 .mapToDouble(iteration -> Math.log(iteration.time()))
@@ -67,7 +67,7 @@ final class Stability {
                         - Median.withDefaults().evaluateRange(times.clone(), 0, half);
     }
 
-    /** Returns a remark for each arm whose forks form two groups that differ by more than the margin. */
+    /** Returns a remark for each arm whose forks split into a fast and a slow group. The groups must differ by more than the margin. */
     static List<String> groups(
             final List<ForkRecord> armA, final List<ForkRecord> armB, final Metric metric, final double margin) {
         final List<String> groups = new ArrayList<>();

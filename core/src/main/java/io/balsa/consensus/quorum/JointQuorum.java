@@ -50,7 +50,7 @@ public final class JointQuorum {
     }
 
     private static long half(final long voters, final long[] matchBySlot, final long[] scratch) {
-        // Usually the voters have the lowest ids. Their values are then already at the start of the array.
+        // Usually the voters have the lowest ids. Their match indexes are then already at the start of the array.
         if ((voters & (voters + 1)) == 0) {
             final int voterCount = Long.bitCount(voters);
             if (MajorityQuorum.keepsOrder(voterCount)) {

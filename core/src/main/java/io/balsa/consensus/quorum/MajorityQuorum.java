@@ -70,12 +70,18 @@ public final class MajorityQuorum {
         return higher(lower(a, b), lower(higher(a, b), c));
     }
 
-    /** Returns the median of five values. The lowest and the highest of the first four cannot be the median, so three values remain. */
+    /**
+     * Returns the median of five values. The lowest and the highest of the first four cannot be the median. So the result is the median of
+     * the other three values.
+     */
     private static long medianOf5(final long a, final long b, final long c, final long d, final long e) {
         return medianOf3(innerLow(a, b, c, d), innerHigh(a, b, c, d), e);
     }
 
-    /** Returns the median of seven values. The lowest and the highest of the first five cannot be the median, so five values remain. */
+    /**
+     * Returns the median of seven values. The lowest and the highest of the first five cannot be the median. So the result is the median of
+     * the other five values.
+     */
     private static long medianOf7(final long[] v) {
         final long low = lower(lower(v[0], v[1]), lower(v[2], v[3]));
         final long high = higher(higher(v[0], v[1]), higher(v[2], v[3]));

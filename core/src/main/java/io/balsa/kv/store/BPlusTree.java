@@ -234,7 +234,7 @@ public final class BPlusTree implements AutoCloseable {
     }
 
     /**
-     * Appends bytes to the value of the key that {@link #seek} was called with. If the value is in a {@code ValueChain}, this chain is
+     * Appends bytes to the value of the key from the last call of {@link #seek}. If the value is in a {@code ValueChain}, this chain is
      * extended, not replaced.
      */
     void extend(

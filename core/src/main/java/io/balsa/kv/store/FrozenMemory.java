@@ -10,8 +10,8 @@ record FrozenMemory(FrozenPages pages, FrozenPages valuePages) implements AutoCl
     /** Releases the memory that the store keeps only for this snapshot. Has no effect if already closed. */
     @Override
     public void close() {
-        // Release the value pages first. The next snapshot can start as soon as the tree pages are released, and it
-        // then needs the value pages, too.
+        // Release the value pages first. The next snapshot can start as soon as the tree pages are released. The value
+        // pages must already be free then.
         valuePages.release();
         pages.release();
     }

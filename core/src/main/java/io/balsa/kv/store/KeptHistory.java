@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: the store's thread.
  */
 final class KeptHistory {
-    /** A transaction that adds n pages to the history releases up to n forgotten pages, plus this number of pages. */
+    /** A transaction that adds n pages to the history releases up to {@code n + PAGES_PER_STEP} pages that are no longer needed. */
     private static final int PAGES_PER_STEP = 4;
 
     private final StorePages memory;
@@ -44,20 +44,23 @@ final class KeptHistory {
         return compactedRevision;
     }
 
-    /** Returns the oldest revision R such that all changes of R and of later revisions are kept. */
+    /** Returns the oldest complete revision in the history. The history also contains all changes of later revisions. */
     long firstRecorded() {
         return firstRecorded;
     }
 
     /**
-     * Returns the oldest revision R such that all changes of R and of later revisions are still in memory. This includes forgotten changes
+     * Returns the oldest revision whose changes are all still in memory. This includes changes that were removed from the history, but
      * whose memory is not released yet.
      */
     long firstUnreleased() {
         return firstUnreleased;
     }
 
-    /** Delays the release of memory: a forgotten change stays in memory until the later changes have a total length of {@code bytes}. */
+    /**
+     * Delays the release of memory: a change that was removed from the history stays in memory until the later changes have a total length
+     * of {@code bytes}.
+     */
     void delayRelease(final LongSupplier bytes) {
         delayBytes = bytes;
     }
@@ -112,12 +115,15 @@ final class KeptHistory {
                         || nowMs - page.lastTimeMs > limits.ageMs());
     }
 
-    /** Releases the memory of a few forgotten pages, and ignores the delay that {@code delayRelease} has set. */
+    /** Releases the memory of a few pages that are no longer part of the history. Ignores the delay from {@code delayRelease}. */
     void releaseRecent() {
         release(0, 0);
     }
 
-    /** Releases the memory of some forgotten pages: as many pages as the transaction has added, and a few more. */
+    /**
+     * Releases the memory of pages whose changes are no longer part of the history. Releases at most {@code addedPages + PAGES_PER_STEP}
+     * pages.
+     */
     void release(final long addedPages) {
         if (changes.hasForgotten()) {
             release(addedPages, limits.keepSomething() ? delayBytes.getAsLong() : 0);
@@ -138,8 +144,8 @@ final class KeptHistory {
     }
 
     /**
-     * Frees the large values that belong to the changes in the oldest forgotten page. If a key's last change is a delete in this page, also
-     * removes the key from the tree of deleted keys.
+     * Frees the large values of the changes in the oldest page that is no longer part of the history. If a key's last change is a delete in
+     * this page, also removes the key from the tree of deleted keys.
      */
     private void visitForgotten() {
         final ChangePage page = changes.forgotten();

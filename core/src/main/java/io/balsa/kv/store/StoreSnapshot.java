@@ -14,8 +14,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class StoreSnapshot implements StateSnapshot {
     /**
-     * Length of a piece: the number of bytes that are written at once. The head of a {@code SnapshotSection} item always fits into one
-     * piece.
+     * Length of a piece: the number of bytes that are written at once. The header of each item of a {@code SnapshotSection} always fits
+     * into one piece.
      */
     static final int PIECE_LENGTH = 64 * 1024;
 
@@ -63,7 +63,10 @@ public final class StoreSnapshot implements StateSnapshot {
         }
     }
 
-    /** Adds the rest of the current item to the piece. Returns false if the piece is full before the item ends. */
+    /**
+     * Adds the rest of the current item to the piece of the snapshot that is being written. Returns false if the piece is full before the
+     * item ends.
+     */
     private boolean addItem() {
         if (!isHeadWritten) {
             final int headLength = section.headLength();

@@ -12,8 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class TreePath {
     /**
-     * Maximum height of a tree. No tree reaches this height, because page numbers are ints, and an inner page has at least four children
-     * before it splits.
+     * Maximum height of a tree. An inner page has at least four children before it splits, so a tree of this height would need more page
+     * numbers than an int provides.
      */
     static final int MAX_HEIGHT = 32;
 

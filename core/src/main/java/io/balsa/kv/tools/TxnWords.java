@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a transaction from the words of {@link TxnCommand}. */
+/** Reads a transaction from the command-line arguments of {@link TxnCommand}. */
 final class TxnWords {
     private final Queue<String> words;
 

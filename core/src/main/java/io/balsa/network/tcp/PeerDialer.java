@@ -43,13 +43,13 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private static final Logger LOGGER = System.getLogger("io.balsa.network");
     /**
      * Longest wait for the first answer of the peer's machine. The operating system repeats an unanswered connection
-     * request after one second, and then at growing intervals. So after a network failure, a new attempt succeeds
-     * sooner than the old one would.
+     * request after one second, and then at growing intervals. So after a network failure, starting a new attempt is faster than waiting
+     * for the old one.
      */
     private static final long FIRST_ANSWER_NS = 2_000_000_000L;
     /**
      * Number of attempts to send the Hello after an Introduction. With optional TLS, only every second attempt reaches a peer without TLS.
-     * If Introduction and Hello alternated, that peer could get only the Introductions.
+     * If Introduction and Hello alternated, that peer might never get a Hello.
      */
     private static final int HELLO_ATTEMPTS = 2;
 
@@ -80,13 +80,13 @@ final class PeerDialer implements Consumer<SelectionKey> {
     private boolean isDueNow = true;
     /** Whether the current or last attempt to connect sends an Introduction instead of a Hello. */
     private boolean isIntroducing;
-    /** Number of attempts that are left to send a Hello before the next Introduction. */
+    /** Number of remaining connection attempts with a Hello. After them, the dialer sends an Introduction again. */
     private int helloAttempts;
 
     private long attempt;
     private long resumeAtNs;
     private long startedAtNs;
-    /** Time limit of the current attempt. */
+    /** Maximum duration of the current attempt, measured from {@code startedAtNs}. */
     private long limitNs;
 
     private @Nullable SocketChannel channel;
@@ -155,7 +155,7 @@ final class PeerDialer implements Consumer<SelectionKey> {
                 return resolve(nowNs);
             case CONNECTING, GREETING:
                 if (isIntroducing && link.isConnected()) {
-                    // The peer has connected meanwhile, so a late failure must not be reported.
+                    // The peer has connected meanwhile, so stop this attempt. Its failure must not be reported later.
                     shutDown();
                     phase = Phase.PAUSED;
                     return 1;

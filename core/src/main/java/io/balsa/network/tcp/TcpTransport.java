@@ -24,9 +24,8 @@ import org.agrona.collections.Int2ObjectHashMap;
  * Sends messages between members over TCP.
  *
  * <p>Two members share one connection for both directions. The member with the higher id opens it. A single connection
- * has two advantages. TCP's acknowledgements travel in the same packets as the answers. And a node notices a dead
- * connection even if only one direction has failed. Because it is always the same side that connects, the members never
- * open two connections at the same time.
+ * has two advantages. TCP's acknowledgements travel in the same packets as the answers. Also, a node notices a dead connection even if only
+ * one direction has failed. Because it is always the same side that connects, the members never open two connections at the same time.
  *
  * <p>All sockets are registered with the selector that is given to the constructor. Each key has a {@code Consumer<SelectionKey>} as its
  * attachment. For each ready key, the owner of the selector must call this attachment. It must also call {@link #doWork} once per
@@ -89,8 +88,8 @@ public final class TcpTransport implements Transport {
             final NetworkCounters counters) {
         handshake = new Handshake(identity, versions);
         // The high bits of an attempt number are the node's start time, so the numbers are higher after a restart. If
-        // the clock was set back, an old connection on the other side blocks new ones. This lasts until the other side
-        // notices that the old connection is silent.
+        // the clock was set back, the numbers are lower. A peer then rejects new connections until it notices that the
+        // old connection is silent.
         final long firstAttempt = startMs << ATTEMPT_BITS;
         newPeer = address -> {
             final PeerLink link = new PeerLink(address.nodeId(), handshake, handler, settings, counters);
@@ -151,8 +150,8 @@ public final class TcpTransport implements Transport {
     }
 
     /**
-     * Adds a new peer if there is memory for its buffers. Otherwise the node continues without that peer. The node must
-     * not stop: all members add the peer at the same time, so all could stop together.
+     * Adds a new peer if there is memory for its buffers. Otherwise the node continues without that peer. A lack of memory must not stop
+     * the node: all members add the peer at the same time, so the whole cluster could stop.
      */
     private void tryAddWaiting(final long nowNs) {
         try {

@@ -63,7 +63,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Sets the publisher and the handlers, which are created later than this object.
+     * Sets the publisher and the handlers. They are created after this object, so the constructor cannot take them.
      *
      * @param whenReceived installs a received snapshot
      * @param whenDamaged requests a new snapshot that replaces the damaged newest one
@@ -85,7 +85,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
 
     /**
      * Returns whether messages from the snapshot thread can be handled now. A message may have to wait for a peer's socket or
-     * for the snapshot loader. It is tried again when the socket or the loader wakes the duty cycle.
+     * for the snapshot loader. Such a message is tried again when the socket or the loader wakes the duty cycle.
      */
     boolean isPending() {
         return !isHeldUp && !fromTransfer.isEmpty();
@@ -115,7 +115,7 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     /**
      * Returns whether the last entry that a snapshot covers belongs to this node's log. This node may have become leader while it was still
      * receiving a snapshot. That snapshot can come from a leader of a later term. If this node sent it to a member, the member would
-     * acknowledge entries that this node lacks. Such an acknowledgement would stop this node.
+     * acknowledge entries that this node lacks. This node would then stop with an error.
      */
     private boolean isOfThisLog(final SnapshotHead head) {
         return head.index() <= raft.commitIndex()
@@ -146,8 +146,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
         if (verdict == SnapshotVerdict.WANTED) {
             onAwaited.accept(from);
         }
-        // This node may receive an older snapshot than the offered one. That is useful only if the older snapshot is
-        // beyond this node's commit index.
+        // This node may receive an older snapshot than the offered one. That is useful only if the older snapshot ends
+        // after this node's commit index.
         final long leastOfUse = Math.min(id.index(), Math.max(leastIndex, raft.commitIndex() + 1));
         if (verdict == SnapshotVerdict.WANTED
                 && toTransfer(SnapshotRing.Kind.RECEIVE, from, id, leastOfUse, store.discardCount())) {
@@ -180,8 +180,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        // Ignore parts from a member with a different log. Such parts can arrive if this node has requested them to
-        // continue an earlier transfer.
+        // Ignore parts from a member with a different log. This node may have requested such parts in order to continue
+        // an earlier transfer.
         if (!hasOtherLog.test(from)) {
             toTransfer.offerPart(from, id, number, buffer, offset, length);
             wakeTransfer.run();
@@ -249,8 +249,8 @@ final class SnapshotExchange implements SnapshotMessageHandler {
     }
 
     /**
-     * Returns whether a message can leave the ring, because it was sent or its receiver is disconnected. If the peer's queue is full, the
-     * message stays in the ring. So the snapshot thread does not send faster than the peer reads.
+     * Returns whether a message can be removed from the ring. That is so if it was sent, or if its receiver is disconnected. If the peer's
+     * queue is full, the message stays in the ring. So the snapshot thread does not send faster than the peer reads.
      */
     private boolean isSent(final int peerId, final boolean taken) {
         return taken || !publisher().isConnected(peerId);

@@ -27,7 +27,7 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 final class SnapshotRing {
     /** Initial length of the ring in bytes. It is enough for about a thousand messages that contain no part of a file. */
     private static final int FIRST_LENGTH = 1 << 16;
-    /** The ring accepts messages of up to an eighth of its length. */
+    /** The longest message that the ring accepts is one eighth of the ring's length. */
     private static final int MESSAGES_PER_RING = 8;
 
     /** The kind of a message. */
@@ -39,7 +39,7 @@ final class SnapshotRing {
         RECEIVE,
         /** A node requests {@code count} parts, starting with part {@code number}. */
         PULL,
-        /** A part of a snapshot file; {@code number} is the number of the part. */
+        /** A part of a snapshot file. The field {@code number} identifies the part. */
         PART,
         /** A part from the given node is arriving, and is not complete yet. The snapshot field is not used. */
         ARRIVING,

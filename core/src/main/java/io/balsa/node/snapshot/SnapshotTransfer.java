@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * the leader's log still has all entries after that snapshot.
  *
  * <p>After a disk error, such as a full disk, the node waits {@value #REST_TICKS} ticks before it informs the leader. The leader then
- * offers a snapshot again. The node also waits like this if it has the snapshot but could not install it.
+ * offers a snapshot again. The node waits for the same time if it has the snapshot but could not install it.
  *
  * <p>A witness requests only the first part of a file, which is the head of the snapshot. It never tells other nodes about its own
  * snapshots.
@@ -158,8 +158,8 @@ final class SnapshotTransfer implements Agent {
         }
         tickNs += passed * TICK_NS;
         sender.tick((int) Math.min(passed, ANSWER_TICKS));
-        // Count only one tick of silence, even if more time has passed. The disk may have blocked this thread, which
-        // then could neither receive nor send messages.
+        // Count only one tick without an answer, even if more time has passed. The disk may have blocked this thread,
+        // which then could neither receive nor send messages.
         requests.tick();
         silentTicks++;
     }
@@ -283,7 +283,7 @@ final class SnapshotTransfer implements Agent {
         }
     }
 
-    /** Returns whether a snapshot is damaged, so that this node has to receive it again. */
+    /** Withdraws a snapshot from the store if it is damaged, and then returns true. This node must receive the snapshot again. */
     private boolean isWithdrawn(final SnapshotFile newest) {
         final StorageException damage = store.withdrawIfDamaged(newest);
         if (damage != null) {
@@ -413,8 +413,8 @@ final class SnapshotTransfer implements Agent {
             begin(other, insteadAt);
         } else if (noMemberSendsIt) {
             SnapshotEvents.givenUp(nodeId, id, "no member sends the snapshot");
-            // Wait before reporting the failure. Otherwise, offers and failures could follow each other without a
-            // pause, because the members and the leader may all answer immediately.
+            // Wait before reporting the failure. Otherwise the leader could repeat its offer at once, and offers and
+            // failures would form a busy loop.
             end(SnapshotRing.Kind.FAILED, id, REST_TICKS);
         } else {
             turnTo(memberAfter(sourceId, 0));

@@ -10,9 +10,9 @@ import java.util.function.Function;
 /**
  * Serves gRPC on connections.
  *
- * <p>The memory for messages is limited. While that memory is used up, long requests are rejected, and an answer is sent only if its
- * client can receive it at once. When half of the memory is used, {@link #sweep} ends the stalled calls that hold memory. A call is stalled
- * if its client makes no progress.
+ * <p>The memory for messages is limited. While that memory is used up, long requests are rejected, and an answer is sent only if its client
+ * can receive it at once. When half of the memory is used, {@link #sweep} ends the stalled calls that hold memory. A call is stalled if its
+ * client makes no progress.
  *
  * <p>Threading: any thread.
  */
@@ -27,8 +27,8 @@ public final class GrpcServer {
     final MessageRoom answers;
 
     /**
-     * Unary answers have their own limit, because they cannot wait for memory. With a shared limit, they could leave no memory for the
-     * streams.
+     * Answers to unary calls have their own memory limit, because they cannot wait for memory. With a shared limit, they could leave no
+     * memory for the streams.
      */
     final MessageRoom unaryAnswers;
 
@@ -61,7 +61,7 @@ public final class GrpcServer {
      * If memory is scarce, ends the calls that hold memory and have made no progress for five sweeps. Call this method about once a second.
      */
     public void sweep() {
-        // Sweep also if the memory for answers was full earlier: a sweep wakes the streams that wait for this memory.
+        // Streams may still wait because the memory for answers was full earlier. A sweep wakes them.
         if (answers.takeWasFull() || answers.isScarce() || unaryAnswers.isScarce() || requests.isScarce()) {
             for (final Channel channel : channels) {
                 final GrpcConnection connection = channel.pipeline().get(GrpcConnection.class);

@@ -3,14 +3,14 @@ package io.balsa.etcd.protobuf;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of fields, which determine the encoding in both formats. */
+/** The kinds of fields, which determine the encoding in the binary format and in JSON. */
 enum FieldKind {
     /** A 64-bit integer. */
     LONG(0, 0L),
     /** An unsigned 32-bit integer. */
     INT(0, 0),
     BOOLEAN(0, false),
-    /** A Java enum; the ordinal of a constant is its number. */
+    /** A Java enum; each constant is encoded as its ordinal. */
     ENUM(0, null),
     STRING(BinaryWriter.LENGTH_PREFIXED, ""),
     BYTES(BinaryWriter.LENGTH_PREFIXED, new byte[0]),

@@ -21,7 +21,7 @@ final class BalsaPort implements PeerClient, ReplyHandler {
     private static final int RETAINED_COMMANDS = 512;
     private static final int LEAST_RETAINED_BYTES = 4 << 20;
     private static final int BUFFER_BYTES = 256 << 10;
-    /** Lowest limit for the outstanding commands of one client, when {@code MAX_OUTSTANDING} is divided among the clients. */
+    /** {@code MAX_OUTSTANDING} is divided among the clients, but each client may have at least this many outstanding commands. */
     private static final int LEAST_OUTSTANDING = 16;
 
     private static final int LEAST_BUFFER_BYTES = 16 << 10;
