@@ -377,8 +377,8 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
-            <!-- Checkstyle checks the comments. The generated codecs have none. -->
-            <doclint>none</doclint>
+            <!-- Checkstyle finds missing comments. A comment may leave out @param and @return where the signature is enough. -->
+            <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
             <!-- The sources are on the class path, also those of balsa-core. -->
             <legacyMode>true</legacyMode>

@@ -210,16 +210,24 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- The classes that applications use. The rest of the library is not documented for them. -->
+      <!--
+        The classes that applications use. The rest of the library is not documented for them. If the page of a package describes its
+        internals, src/main/javadoc has another page for applications.
+      -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
           <overview>${project.basedir}/src/main/javadoc/overview.html</overview>
+          <!-- The pages "Use" would also list @hidden classes. -->
+          <use>false</use>
           <additionalOptions>
-            <additionalOption>--source-path '${project.basedir}/src/main/java${path.separator}${sbe.output}'</additionalOption>
+            <additionalOption>--source-path '${project.basedir}/src/main/javadoc${path.separator}${project.basedir}/src/main/java${path.separator}${sbe.output}'</additionalOption>
           </additionalOptions>
           <sourceFileIncludes>
+            <include>io/balsa/backup/ArchiveBackup.java</include>
+            <include>io/balsa/backup/OfflineBackup.java</include>
+            <include>io/balsa/backup/ReplayedState.java</include>
             <include>io/balsa/client/BalsaClient.java</include>
             <include>io/balsa/client/ClientConfig.java</include>
             <include>io/balsa/client/ClientException.java</include>
@@ -227,6 +235,7 @@
             <include>io/balsa/client/CommandTooLargeException.java</include>
             <include>io/balsa/client/ConnectionRefusedException.java</include>
             <include>io/balsa/client/EventHandler.java</include>
+            <include>io/balsa/client/FreePorts.java</include>
             <include>io/balsa/client/IndeterminateOutcomeException.java</include>
             <include>io/balsa/client/LeaderDiskFullException.java</include>
             <include>io/balsa/client/NoLeaderException.java</include>
@@ -236,9 +245,30 @@
             <include>io/balsa/client/RequestRejectedException.java</include>
             <include>io/balsa/client/ResponseLostException.java</include>
             <include>io/balsa/client/ResponseStatus.java</include>
+            <include>io/balsa/client/SnapshotPiece.java</include>
+            <include>io/balsa/client/SnapshotPromise.java</include>
+            <include>io/balsa/client/SnapshotRequest.java</include>
+            <include>io/balsa/client/StateDifference.java</include>
             <include>io/balsa/client/StateTooOldException.java</include>
             <include>io/balsa/client/StatusProbe.java</include>
             <include>io/balsa/client/StatusReport.java</include>
+            <include>io/balsa/codec/sbe/client/ClusterOperation.java</include>
+            <include>io/balsa/codec/sbe/client/NodeRole.java</include>
+            <include>io/balsa/codec/sbe/client/SyncMode.java</include>
+            <include>io/balsa/consensus/InvariantViolation.java</include>
+            <include>io/balsa/consensus/Raft.java</include>
+            <include>io/balsa/consensus/RaftConfig.java</include>
+            <include>io/balsa/consensus/RaftOutput.java</include>
+            <include>io/balsa/consensus/RaftStatus.java</include>
+            <include>io/balsa/consensus/RecoveredState.java</include>
+            <include>io/balsa/consensus/Refusal.java</include>
+            <include>io/balsa/consensus/Role.java</include>
+            <include>io/balsa/consensus/SnapshotVerdict.java</include>
+            <include>io/balsa/consensus/Taken.java</include>
+            <include>io/balsa/consensus/TermTable.java</include>
+            <include>io/balsa/consensus/membership/Membership*.java</include>
+            <include>io/balsa/disk/FileDisk.java</include>
+            <include>io/balsa/disk/StorageException.java</include>
             <include>io/balsa/kv/KvChange.java</include>
             <include>io/balsa/kv/KvClient.java</include>
             <include>io/balsa/kv/KvCompare.java</include>
@@ -270,10 +300,13 @@
             <include>io/balsa/kv/KvWatcher.java</include>
             <include>io/balsa/kv/KvWrite.java</include>
             <include>io/balsa/kv/history/HistoryLimits.java</include>
+            <include>io/balsa/log/LogUsage.java</include>
+            <!-- This record is @hidden. Javadoc 17 crashes if it finds public types in a record that is not included. -->
+            <include>io/balsa/log/SegmentReport.java</include>
+            <include>io/balsa/log/SyncPolicy.java</include>
             <include>io/balsa/monitoring/Metric.java</include>
-            <include>io/balsa/monitoring/MonitoringPort.java</include>
             <include>io/balsa/monitoring/TimeDistribution.java</include>
-            <include>io/balsa/backup/ArchiveBackup.java</include>
+            <include>io/balsa/monitoring/TimeHistogram.java</include>
             <include>io/balsa/node/ChangeException.java</include>
             <include>io/balsa/node/CommandStage.java</include>
             <include>io/balsa/node/FatalErrorPolicy.java</include>
@@ -283,9 +316,9 @@
             <include>io/balsa/node/NodeRestore.java</include>
             <include>io/balsa/node/NodeSetting.java</include>
             <include>io/balsa/node/NodeStatus.java</include>
-            <include>io/balsa/backup/OfflineBackup.java</include>
             <include>io/balsa/node/RaftNode.java</include>
             <include>io/balsa/node/ThreadingMode.java</include>
+            <include>io/balsa/snapshot/SnapshotFile.java</include>
             <include>io/balsa/snapshot/SnapshotSink.java</include>
             <include>io/balsa/snapshot/SnapshotSource.java</include>
             <include>io/balsa/statemachine/ApplyException.java</include>
@@ -297,6 +330,7 @@
             <include>io/balsa/statemachine/SessionStateMachine.java</include>
             <include>io/balsa/statemachine/StateHash.java</include>
             <include>io/balsa/statemachine/StateMachine.java</include>
+            <include>io/balsa/statemachine/StateMemory.java</include>
             <include>io/balsa/statemachine/StateSnapshot.java</include>
             <include>io/balsa/statemachine/TimedStateMachine.java</include>
             <include>io/balsa/statemachine/Timers.java</include>
@@ -304,18 +338,6 @@
             <include>io/balsa/tls/TlsConfig.java</include>
             <include>io/balsa/tls/TlsMode.java</include>
             <include>io/balsa/typed/*.java</include>
-            <include>io/balsa/consensus/InvariantViolation.java</include>
-            <include>io/balsa/consensus/Raft.java</include>
-            <include>io/balsa/consensus/RaftConfig.java</include>
-            <include>io/balsa/consensus/RaftOutput.java</include>
-            <include>io/balsa/consensus/RaftStatus.java</include>
-            <include>io/balsa/consensus/RecoveredState.java</include>
-            <include>io/balsa/consensus/Refusal.java</include>
-            <include>io/balsa/consensus/Role.java</include>
-            <include>io/balsa/consensus/SnapshotVerdict.java</include>
-            <include>io/balsa/consensus/Taken.java</include>
-            <include>io/balsa/consensus/TermTable.java</include>
-            <include>io/balsa/consensus/membership/Membership*.java</include>
           </sourceFileIncludes>
         </configuration>
       </plugin>

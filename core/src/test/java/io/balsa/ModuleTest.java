@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -110,20 +111,34 @@ class ModuleTest {
         assertThat(said).contains("--node-id");
     }
 
+    /** The released method {@code RaftStatus.progressAt} needs the one package without pages. */
+    @Test
+    void shouldExportOnlyThePackagesThatTheJavadocDescribes() throws IOException {
+        final Stream<String> described = Pattern.compile("<include>(io/balsa/.+)/[^/]+\\.java</include>")
+                .matcher(Files.readString(Path.of("pom.xml")))
+                .results()
+                .map(include -> include.group(1).replace('/', '.'));
+
+        assertThat(descriptor().exports().stream().map(ModuleDescriptor.Exports::source))
+                .hasSameElementsAs(Stream.concat(described, Stream.of("io.balsa.consensus.progress"))
+                        .toList());
+    }
+
     @Thorough
     @Test
     void shouldRequireEachModuleOfTheJdkThatItUses() {
-        final ModuleDescriptor module =
-                ModuleFinder.of(jar()).find(NAME).orElseThrow().descriptor();
-
         final String used = tool(
                 "jdeps",
                 "--list-deps",
                 "--ignore-missing-deps",
                 Path.of(CLASSES, "io").toString());
 
-        assertThat(module.requires().stream().map(ModuleDescriptor.Requires::name))
+        assertThat(descriptor().requires().stream().map(ModuleDescriptor.Requires::name))
                 .containsAll(used.lines().map(String::strip).toList());
+    }
+
+    private static ModuleDescriptor descriptor() {
+        return ModuleFinder.of(jar()).find(NAME).orElseThrow().descriptor();
     }
 
     private static Path jar() {

@@ -81,7 +81,11 @@ public final class ArchiveBackup {
         return new ArchiveBackup(disk, progress, nodes);
     }
 
-    /** Returns what the folder of each node contains. */
+    /**
+     * Returns what the folder of each node contains.
+     *
+     * @hidden only the command line uses it
+     */
     public List<ArchiveReport> nodes() {
         return nodes;
     }
@@ -119,7 +123,11 @@ public final class ArchiveBackup {
         return atIndex(stateMachines, index);
     }
 
-    /** Returns the folder with the newest state. If several folders have that state, returns the folder with the longest history without a gap. */
+    /**
+     * Returns the folder with the newest state. If several folders have that state, returns the folder with the longest history without a gap.
+     *
+     * @hidden only the command line uses it
+     */
     public ArchiveReport fullestNode() {
         return fullest().node();
     }
@@ -130,6 +138,7 @@ public final class ArchiveBackup {
      *
      * @param stateMachine an empty state machine; this method closes it
      * @return the index after which entries were applied: the index of a snapshot, or 0
+     * @hidden only the command line uses it
      */
     public long replayHistory(final StateMachine stateMachine) {
         final Part part = fullest();

@@ -71,7 +71,11 @@ public final class OfflineBackup {
                         .toList()));
     }
 
-    /** Returns the nodes. The node with the most up-to-date log comes first. */
+    /**
+     * Returns the nodes. The node with the most up-to-date log comes first.
+     *
+     * @hidden only the command line uses it
+     */
     public List<RemainingNode> nodes() {
         return nodes;
     }
@@ -100,6 +104,8 @@ public final class OfflineBackup {
     /**
      * Calls the consumer for each readable entry that may have been acknowledged, but is not in the restored state. These are the entries
      * after the requested index or time, and those after a missing part of the log.
+     *
+     * @hidden only the command line uses it
      */
     public void forEachLeftOut(final ReplayedState state, final EntryConsumer consumer) {
         log.forEachAfter(state.lastIndex(), () -> false, consumer);

@@ -59,7 +59,11 @@ public final class ReplayedState implements AutoCloseable {
         return replay.timeIndex();
     }
 
-    /** Returns the client sessions that are open in the state. */
+    /**
+     * Returns the client sessions that are open in the state.
+     *
+     * @hidden only the command line uses it
+     */
     public List<SessionSummary> sessions() {
         return replay.sessions().summaries();
     }

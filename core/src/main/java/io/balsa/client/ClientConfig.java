@@ -207,7 +207,11 @@ public final class ClientConfig {
      */
     @FunctionalInterface
     public interface LocalNode {
-        /** Returns the in-memory port of the node. */
+        /**
+         * Returns the in-memory port of the node.
+         *
+         * @hidden only the client uses it
+         */
         LocalPort localPort();
 
         /** Returns the TLS settings for connections to the other nodes. */

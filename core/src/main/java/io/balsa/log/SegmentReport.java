@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param usedBytes end of the last valid entry in the file
  * @param capacityBytes size of the file, without the sector checksums at the end of a reused file
  * @param damage the first damage found, or null
+ * @hidden internal
  */
 public record SegmentReport(
         Path file,
@@ -48,7 +49,11 @@ public record SegmentReport(
         return damage != null && damage.offset() >= SegmentLayout.FRAMES_OFFSET && firstIndex > 0;
     }
 
-    /** Role of a segment in the log. */
+    /**
+     * Role of a segment in the log.
+     *
+     * @hidden internal
+     */
     public enum State {
         /** The segment is before the start of the log, and waits to be reused or deleted. */
         LEFTOVER,
@@ -69,6 +74,7 @@ public record SegmentReport(
      * @param expected expected content
      * @param found content found
      * @param repairable whether the bytes are damaged; false if they belong to another node or another version
+     * @hidden internal
      */
     public record FoundDamage(long offset, String expected, String found, boolean repairable) {}
 }

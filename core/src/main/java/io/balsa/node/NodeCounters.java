@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>Threading: only the consensus duty cycle writes them, and any thread may read them.
  */
-public final class NodeCounters {
+final class NodeCounters {
     private final int nodeId;
     private final AtomicLong roleChanges = new AtomicLong();
     private final AtomicLong termsLed = new AtomicLong();
@@ -19,27 +19,27 @@ public final class NodeCounters {
     }
 
     /** Returns the id of the node. */
-    public int nodeId() {
+    int nodeId() {
         return nodeId;
     }
 
     /** Returns the number of changes of role, term or known leader. */
-    public long roleChanges() {
+    long roleChanges() {
         return roleChanges.getAcquire();
     }
 
     /** Returns how often this node has become leader since it started. */
-    public long termsLed() {
+    long termsLed() {
         return termsLed.getAcquire();
     }
 
     /** Returns the number of members whose state differs from that of this node, although both have applied the same entries. */
-    public long differentStates() {
+    long differentStates() {
         return differentStates.getAcquire();
     }
 
     /** Returns the log index at which this node last compared its state with another member's state, 0 for none. */
-    public long comparedIndex() {
+    long comparedIndex() {
         return comparedIndex.getAcquire();
     }
 

@@ -112,9 +112,9 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
     }
 
     /**
-     * Starts a node in a given environment.
+     * Starts a node in a given environment. The node closes the environment, even if the start fails.
      *
-     * @param environment the environment; the node closes it, even if the start fails
+     * @hidden for simulators, which use the class path
      */
     public static RaftNode launch(
             final Environment environment,
@@ -220,7 +220,7 @@ public final class RaftNode implements ClientConfig.LocalNode, AutoCloseable {
         return ownClient.get().offerQuery(buffer, offset, length, mode, id, handler);
     }
 
-    /** Returns the port for clients in the same process. {@link io.balsa.client.BalsaClient#of} creates such a client. */
+    /** @hidden only {@link io.balsa.client.BalsaClient#of} and other clients in the same process use this port */
     @Override
     public LocalPort localPort() {
         return parts.clientPort().localPort();
