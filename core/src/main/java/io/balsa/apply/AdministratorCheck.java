@@ -24,8 +24,8 @@ public final class AdministratorCheck {
     }
 
     /**
-     * Returns whether the state contains everything that was acknowledged before the given term began. If not, the state may not yet
-     * contain a client's recent login, and the check could wrongly fail.
+     * Returns whether the state contains everything that was acknowledged before the given term began. If not, the state may lack a recent
+     * login, and an administrator could be wrongly rejected.
      *
      * @param term the current term of a leader
      */

@@ -60,7 +60,7 @@ final class MachineCalls {
     }
 
     /**
-     * Applies a command. {@code response} must be open.
+     * Applies a command. The caller must have opened {@code response} for writing.
      *
      * @return {@link ResponseStatus#QUERY_FAILED} if the state machine threw an exception; the response then contains the same bytes on all
      *     nodes
@@ -86,7 +86,7 @@ final class MachineCalls {
         return ResponseStatus.QUERY_FAILED;
     }
 
-    /** Calls {@link TimedStateMachine#onTimer}. If it throws, the timer counts as expired. */
+    /** Calls {@link TimedStateMachine#onTimer}. The timer counts as expired even if that method throws. */
     void expire(final TimedStateMachine timed, final long timerId, final long expiryMs) {
         isApplying = true;
         try {
@@ -159,8 +159,8 @@ final class MachineCalls {
     }
 
     /**
-     * Executes a query. {@code response} must be open. If the status is {@link ResponseStatus#QUERY_FAILED}, the response contains the
-     * reason.
+     * Executes a query. The caller must have opened {@code response} for writing. If the status is {@link ResponseStatus#QUERY_FAILED}, the
+     * response contains the reason.
      */
     ResponseStatus query(
             final String user,
@@ -189,8 +189,7 @@ final class MachineCalls {
     }
 
     /**
-     * Returns the text of a throwable. User code creates this text and may itself throw an exception. This method
-     * catches that exception.
+     * Returns the text of a throwable. Catches exceptions from the user code that creates this text.
      */
     static String textOf(final Throwable thrown) {
         try {
@@ -237,7 +236,7 @@ final class MachineCalls {
         try {
             LOG.log(Level.WARNING, text, cause);
         } catch (final RuntimeException | StackOverflowError e) {
-            // The logger asks the exception for its text. That method is user code, and may throw.
+            // The logger called a method of the exception, and that user code threw. Log plain text instead.
             LOG.log(Level.WARNING, text + ", cause=" + textOf(cause));
         }
     }

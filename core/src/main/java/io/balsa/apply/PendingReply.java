@@ -81,7 +81,7 @@ final class PendingReply {
         flush();
     }
 
-    /** Sends a reply that is neither for a command nor for an opened session. Stores the reply if the ring is full. */
+    /** Sends the reply to any request except a command or the opening of a session. Stores the reply if the ring is full. */
     void request(final long connection, final long correlation, final ResponseStatus result, final int replyLength) {
         kind = Kind.REQUEST;
         connectionId = connection;

@@ -34,8 +34,8 @@ final class ReplicatedClock implements Timers {
     }
 
     /**
-     * Sets the clock to the time in an entry, and expires at most one timer. So even with a million expired timers, the node can handle
-     * messages from other members between two timers.
+     * Sets the clock to the time in an entry, and expires at most one timer. This limit lets the node handle messages between two timers,
+     * even if a million timers are due.
      *
      * @return whether all timers that are due have expired; otherwise this method must be called again with the same entry
      */

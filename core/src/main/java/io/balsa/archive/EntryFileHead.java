@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastSeal checksum of the entry at {@code lastIndex}, 0 if not known
  * @param lengthBytes end of the durable entries in the file
  * @param createdMs time at which the file was created
- * @param completeMs the file has all entries that were committed before this time; 0 if not known
+ * @param completeMs time up to which the file is complete: no entry committed earlier is missing; 0 if not known
  */
 record EntryFileHead(
         ArchiveOwner owner,

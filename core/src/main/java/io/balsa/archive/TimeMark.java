@@ -11,8 +11,7 @@ import org.agrona.MutableDirectBuffer;
  *
  * <p>In a file, a mark is a frame whose type, term and index are 0. The payload contains the two times.
  *
- * @param afterMs last time at which the marked entries were not applied yet, although the node had applied all committed entries; 0 if not
- *     known
+ * @param afterMs last time at which the node was up to date, but had not applied the marked entries yet; 0 if not known
  * @param beforeMs time at which the node had applied all marked entries
  */
 public record TimeMark(long afterMs, long beforeMs) {

@@ -45,7 +45,7 @@ final class LogReplay implements EntryConsumer, AutoCloseable {
                 (int) NodeSetting.MAX_RESPONSE_BYTES.defaultValue());
     }
 
-    /** Creates a replay that begins with the state in a snapshot. If the snapshot cannot be loaded, closes the state machine. */
+    /** Creates a replay that begins with the state in a snapshot. Closes the state machine if the snapshot cannot be loaded. */
     static LogReplay of(final Disk disk, final Path snapshot, final StateMachine stateMachine) {
         final LogReplay replay = new LogReplay(stateMachine);
         try (SnapshotReader reader = SnapshotReader.open(disk, snapshot)) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: one owner.
  */
 final class QueryRoutes implements AutoCloseable {
-    /** Sequence of the first local query. */
+    /** Sequence number of the first local query. All other queries have lower numbers. */
     static final long FIRST_LOCAL = 1L << 62;
 
     private final ClientConfig config;
@@ -74,7 +74,10 @@ final class QueryRoutes implements AutoCloseable {
         return Math.max(current.unsentBytes(), local == null ? 0 : local.unsentBytes());
     }
 
-    /** Returns the most recent reason why queries went to the leader instead of a chosen node. Empty if that never happened. */
+    /**
+     * Returns the most recent reason why queries went to the leader instead of a node that was configured for reads. Empty if that never
+     * happened.
+     */
     String problem() {
         return current.problem();
     }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * place, also in order of arrival. This includes requests whose callers do not block.
  *
  * <p>All requests have the same timeout, so the order of arrival is also the order of their deadlines. The client relies on that: it
- * watches only the deadline of the oldest request. If a request overtook an earlier one, the client could notice the earlier deadline up to
- * one timeout too late.
+ * watches only the deadline of the oldest request. If a request overtook an earlier one, the earlier request could time out late, by up to
+ * one whole timeout.
  *
  * <p>The requests themselves form linked lists, so the queue needs no memory of its own:
  *
@@ -32,8 +32,8 @@ final class RequestQueue {
 
     private final AtomicReference<@Nullable Request> arrived = new AtomicReference<>();
     /**
-     * Number of free places. If requests are waiting, the value is negative: -3 means that three are waiting. A change
-     * from or to a negative value needs the lock.
+     * Number of free places. If requests are waiting, the value is negative: -3 means that three are waiting. A thread must hold the lock
+     * to change the value from or to a negative number.
      */
     private final AtomicInteger freeCount;
 
@@ -50,7 +50,7 @@ final class RequestQueue {
     /**
      * Adds a request, and waits for room if necessary. Returns false if the wait times out; the request is then not in the queue.
      *
-     * @throws InterruptedException if the thread is interrupted before the request has a place; the request is then not in the queue
+     * @throws InterruptedException if the thread is interrupted while it waits for room; the request is then not in the queue
      */
     boolean offer(final Request request, final long waitNs) throws InterruptedException {
         if (!Thread.currentThread().isInterrupted() && (offerAtOnce(request) || addAndWait(request, waitNs))) {
@@ -114,7 +114,7 @@ final class RequestQueue {
         return true;
     }
 
-    /** Appends a request to the list of waiting requests. If a place has just become free, adds the request to the queue instead. */
+    /** Appends a request to the list of waiting requests. If the queue has room again, adds the request to the queue instead. */
     private void addLast(final Request request) {
         synchronized (waitingLock) {
             if (freeCount.getAndDecrement() > 0) {
@@ -138,8 +138,8 @@ final class RequestQueue {
     }
 
     /**
-     * Gives a free place to the first waiting request. This method also adds the request to the queue. If the waiting
-     * thread added the request itself, a later request could overtake it.
+     * Moves the first waiting request into a free place in the queue. The waiting thread must not do this itself, because a later request
+     * could then overtake its request.
      */
     private void admitFirstWaiting() {
         synchronized (waitingLock) {
@@ -152,7 +152,7 @@ final class RequestQueue {
         }
     }
 
-    /** Removes a request that still waits. Returns false if it already has a place. */
+    /** Removes a request that waits for room in the queue. Returns false if the request no longer waits. */
     private boolean withdraw(final Request request) {
         synchronized (waitingLock) {
             if (request.waiter == null) {

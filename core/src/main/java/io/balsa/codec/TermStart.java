@@ -19,8 +19,8 @@ import org.agrona.MutableDirectBuffer;
  * </pre>
  *
  * <p>The <em>stamp</em> is a random number that identifies the leader's process. The <em>previous stamp</em> is the stamp that this
- * leader's log contains for the previous term. Both stamps fit into the padding of an empty frame, so a node with a full disk still accepts
- * the entry.
+ * leader's log contains for the previous term. Both stamps fit into the padding of an empty frame. So the entry needs no extra space, and a
+ * node with a full disk still accepts it.
  *
  * <p>Threading: stateless. Allocates memory only for an origin. Ownership: buffers are borrowed for the call.
  */
@@ -36,14 +36,14 @@ public final class TermStart {
 
     private TermStart() {}
 
-    /** Writes an origin, which takes {@link #LENGTH} bytes. */
+    /** Writes an origin (the log's random id), which takes {@link #LENGTH} bytes. */
     public static void encode(final long origin, final MutableDirectBuffer buffer, final int offset) {
         new TermStartEntryEncoder()
                 .wrapAndApplyHeader(buffer, offset, new MessageHeaderEncoder())
                 .origin(origin);
     }
 
-    /** Writes both stamps, which take {@link #STAMPS_LENGTH} bytes. */
+    /** Writes the stamp of this term and the previous stamp. Together they take {@link #STAMPS_LENGTH} bytes. */
     public static void encodeStamps(
             final char stamp, final char previousStamp, final MutableDirectBuffer buffer, final int offset) {
         buffer.putChar(offset, stamp, EntryFrame.BYTE_ORDER);

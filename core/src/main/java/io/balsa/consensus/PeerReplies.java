@@ -1,7 +1,7 @@
 package io.balsa.consensus;
 
 /**
- * Stores answers to peers until they are sent. Only a few kinds of answers need this, because the others can be computed from the state of
+ * Stores answers to peers until they are sent. Only a few kinds of answers are stored, because the others can be computed from the state of
  * the node. The class keeps one answer of each kind per peer.
  *
  * <p>A newer answer replaces an older one of the same kind that was not sent yet. For the peer, the older answer is like a lost message.
@@ -12,8 +12,8 @@ package io.balsa.consensus;
  */
 final class PeerReplies {
     /**
-     * A special hint index for an append reply that rejects index 0. It means that a long message is arriving, and that the node expects to
-     * store that message. Leaders that run an older release ignore the hint.
+     * A special hint index for an append reply that rejects index 0. It tells the leader that this node is still receiving a long message,
+     * and expects to have room for it. Leaders that run an older release ignore the hint.
      */
     static final long RECEIVING_HINT = 1;
 
@@ -36,7 +36,7 @@ final class PeerReplies {
         this.lostEntries = lostEntries;
     }
 
-    /** Stores a granted or rejected vote in the current term. */
+    /** Stores the answer to a vote request of the current term, to be sent later. */
     void oweVoteReply(final int peerId, final boolean granted) {
         owe(slotOf(peerId), VOTE | VOTE_GRANTED, VOTE | (granted ? VOTE_GRANTED : 0));
     }
@@ -53,16 +53,16 @@ final class PeerReplies {
 
     /**
      * Stores an answer that reports this node's term to a leader or candidate of an older term. Without this answer, a node with a higher
-     * term could stay isolated while its peers follow the old leader. A candidate could also stay in an old term forever. The answer is a
-     * rejection of index 0. The answer has no effect if the receiver has become leader of the newer term in the meantime.
+     * term could stay isolated while its peers follow the old leader. A candidate could also stay in an old term forever. The answer is
+     * sent as a rejected append at index 0. It has no effect if the receiver has become leader of the newer term in the meantime.
      */
     void oweStaleTermReply(final int peerId) {
         owe(slotOf(peerId), STALE_TERM | RECEIVING, STALE_TERM);
     }
 
     /**
-     * Stores an answer that only shows the leader that this node still follows it. The answer is a rejection of index 0, which has no other
-     * effect on a leader.
+     * Stores an answer that only shows the leader that this node still follows it. It is sent as a rejected append at index 0, which the
+     * leader otherwise ignores.
      *
      * @param hasRoom whether a long message is arriving from the leader, and the node expects to have room for it
      */
@@ -102,15 +102,14 @@ final class PeerReplies {
     /** @return the kinds of answers that were not sent */
     private int send(final RaftOutput output, final Slot slot, final boolean durable) {
         int left = slot.kinds;
-        // A pre-vote is not a promise, but it must also wait for the sync. Otherwise, the pre-vote could lead to a new
-        // term, and that term would cancel a vote that is still being written to disk. With slow syncs, there would
-        // never be a leader.
+        // Pre-vote replies also wait for the sync, although they promise nothing. Otherwise, the pre-vote could lead to
+        // a new term, and that term would cancel a vote that is still being written to disk. With slow syncs, there
+        // would never be a leader.
         if (!durable) {
             return left;
         }
         final long term = state.term();
-        // After it granted the vote, the node may have learned that it has lost entries. It must then not send the
-        // vote.
+        // Do not send a granted vote if the node has since learned that it lost log entries.
         final int valid = lostEntries.mayVote() ? left : left & ~(VOTE_GRANTED | PRE_VOTE_GRANTED);
         if ((left & VOTE) != 0 && sendVote(output, slot.peerId, term, false, (valid & VOTE_GRANTED) != 0)) {
             left &= ~(VOTE | VOTE_GRANTED);

@@ -16,16 +16,16 @@ public interface RaftOutput {
     /**
      * Requests a durable write of term and vote. Report the end of the write with {@link Raft#onPersisted} and the sequence number.
      *
-     * @param sequence number of this write; reporting it as durable also reports all lower numbers
+     * @param sequence number of this write; reporting it as durable also covers all earlier writes
      * @param votedFor id of the node, 0 for none
      */
     void onHardState(long sequence, long term, int votedFor);
 
     /**
      * Reports that this node has lost entries up to {@code index}, according to the leader or another member. The node's disk was restored
-     * to an older state, emptied, or partly lost. The node stays out of elections until it has these entries again. It also needs a
-     * committed entry of the current leader's term. The reason is that the node may have lost even more entries, and the current leader has
-     * all committed entries (paper, 5.4.3).
+     * to an older state, emptied, or partly lost. The node stays out of elections until it has these entries again. It may have lost even
+     * more entries, so it also waits for a committed entry of the current leader's term. With that entry, the node again has all entries
+     * that were committed earlier (paper, 5.4.3).
      *
      * <p>The caller must store the index durably until {@link RaftStatus#mayVote} returns true. If an index is still stored at the next
      * start, the caller must pass it to {@link RecoveredState#votingFrom}.
@@ -42,8 +42,8 @@ public interface RaftOutput {
     }
 
     /**
-     * Reports that this node has started a term as leader. The caller must append an empty entry. The next {@link #onAppend} covers this
-     * entry.
+     * Reports that this node has started a term as leader. The caller must append an empty entry. The next {@link #onAppend} requests the
+     * sync of this entry.
      *
      * @param index index of the entry, directly after the last one
      */
@@ -51,7 +51,7 @@ public interface RaftOutput {
 
     /**
      * Reports that this leader ends a joint membership automatically (dissertation, 4.3). The caller must append the membership entry. The
-     * next {@link #onAppend} covers this entry.
+     * next {@link #onAppend} requests the sync of this entry.
      *
      * @param index index of the entry, directly after the last one
      */
@@ -61,16 +61,16 @@ public interface RaftOutput {
      * Requests a sync of the log up to {@code lastIndex}. Report the end of the sync with {@link Raft#onPersisted}.
      *
      * @param firstIndex index of the first entry that no earlier call has included
-     * @param lastIndex index of the last entry, at least {@code firstIndex}. This also holds after entries were removed, because new
-     *     entries always replace them
+     * @param lastIndex index of the last entry, at least {@code firstIndex}. The range is never empty, even after a truncation, because new
+     *     entries always replace the removed ones
      */
     void onAppend(long sequence, long firstIndex, long lastIndex);
 
     /**
      * Sends a vote request, or with {@code preVote} a pre-vote request (paper, 5.2; dissertation, 9.6).
      *
-     * @param leadershipTransfer whether the leader has asked this node to start the election. The receiver may then vote although it hears
-     *     from a leader
+     * @param leadershipTransfer whether the leader has asked this node to start the election. The receiver may then grant its vote even if
+     *     it still has a leader
      * @param priority priority of the candidate, {@link RaftConfig#priority}
      * @param commitIndex last index that this node knows to be committed; the receiver passes it to {@link Raft#onCommitTold} after the
      *     message
@@ -108,7 +108,7 @@ public interface RaftOutput {
      * @param entryCount number of entries to send, from {@code prevIndex + 1} on. It is 0 if the leader only looks for the index up to
      *     which the logs agree, or only sends the commit index
      * @param commitIndex commit index of the leader
-     * @param readRound number of the leader's newest round of messages for confirming reads; the reply returns this number
+     * @param readRound number of the leader's newest round of read confirmation; the follower repeats this number in its reply
      * @return how many entries and bytes were accepted, packed by {@link Taken#of}; this may be fewer than {@code entryCount}.
      *     {@link Taken#NOTHING} if the message was not accepted
      */
@@ -145,10 +145,11 @@ public interface RaftOutput {
     /**
      * Offers the newest snapshot to a peer that needs older entries than the log contains, or that has asked for a snapshot. The peer
      * passes the offer to {@link Raft#onSnapshotOffer}. Report the end of the transfer with {@link Raft#onSnapshotReport}. A witness
-     * receives only index, term and membership.
+     * receives only the snapshot's index, term and membership.
      *
      * @param minIndex minimum index of the snapshot
-     * @return minimum index that the peer will have after the snapshot; 0 if there is no snapshot yet or the message was not accepted
+     * @return lower bound for the peer's last index after it installs the snapshot; 0 if there is no snapshot yet or the message was not
+     *     accepted
      */
     default long sendSnapshotOffer(int peerId, long term, long minIndex) {
         return 0;
@@ -189,7 +190,10 @@ public interface RaftOutput {
      */
     void onReadReady(long readId, long index);
 
-    /** Rejects all reads up to {@code readId} that were not reported as ready. The node has lost the leader that should confirm them. */
+    /**
+     * Rejects all reads up to {@code readId} that were not reported as ready. The leader that had to confirm them is no longer this node's
+     * leader.
+     */
     void onReadRefused(long readId);
 
     /**

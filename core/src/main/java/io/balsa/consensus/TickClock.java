@@ -1,8 +1,8 @@
 package io.balsa.consensus;
 
 /**
- * Counts ticks and knows the next tick at which there may be work. All other ticks cost only an increment and a comparison. This matters
- * because a process may have many thousands of idle groups.
+ * Counts ticks and stores the next tick at which there may be work. Each tick before that costs only an increment and a comparison. This
+ * matters because a process may have many thousands of idle groups.
  *
  * <p>A class that waits for a time stores the start tick in a field whose name ends with {@code AtTick}. If its deadline may become
  * earlier, the class calls {@link #wake}. If the deadline becomes later, no call is needed, because an early check of the deadline has no
@@ -29,7 +29,7 @@ final class TickClock {
         dueAtTick = tick;
     }
 
-    /** Makes sure that the next tick is processed, because a deadline may have changed. */
+    /** Makes sure that the next tick is not skipped. Call this when a deadline may have changed. */
     void wake() {
         dueAtTick = 0;
     }

@@ -74,8 +74,8 @@ final class RequestReader implements GatewayConnection.Events {
 
     /**
      * Retries the frames that did not fit on the ingress ring. Starts with the first connection that was still blocked in the previous
-     * call. So the connections take turns. If a connection waited too long, its client would consider this node dead and send everything
-     * again.
+     * call. This order makes the connections take turns. If a connection waited too long, its client would consider this node dead and send
+     * everything again.
      *
      * @return number of frames handled
      */
@@ -107,8 +107,8 @@ final class RequestReader implements GatewayConnection.Events {
     private int takeFrames(final GatewayConnection connection, final ReceiveBuffer received) {
         final int taken = dispatchFrames(connection, received);
         if (connection.state() == GatewayConnection.State.VISITING && received.isEmpty()) {
-            // The client connected after the connection limit was reached, and may only ask for the status. It sent its
-            // hello without a status request, so reject it.
+            // A client beyond the connection limit may only ask for the status. This client sent a hello without a
+            // status request, so reject the connection.
             dispatcher.refuseBeyondLimit(connection);
         }
         if (!connection.takesReplies()) {

@@ -61,8 +61,8 @@ final class KvChangeReader {
             }
             part = part(range, unfinished, part.skipped(), flags | KvItemLayout.WITH_COMPACTED);
             if (part.revision() < unfinished) {
-                // This response came from another node, which has not applied the unfinished revision yet. An
-                // incomplete revision must not be returned, so the caller must read again from fromRevision.
+                // This response came from another node, which has not applied the unfinished revision yet. Never return
+                // an incomplete revision: the caller must read again from fromRevision.
                 return new KvChanges(part.revision(), fromRevision, 0, List.of());
             }
         }
@@ -73,7 +73,7 @@ final class KvChangeReader {
     }
 
     /**
-     * Reads the changes up to {@code lastRevision}, and omits their previous records. Later reads include the previous records
+     * Reads the changes up to {@code lastRevision}, without the records that these changes replaced. Later reads include such records
      * again.
      */
     private KvChanges readWithoutPrevious(final KvRange range, final long fromRevision, final long lastRevision) {

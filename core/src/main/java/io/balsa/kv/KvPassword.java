@@ -33,7 +33,7 @@ public record KvPassword(byte[] salt, int iterations, byte[] verifier) {
         return new KvPassword(salt, DEFAULT_ITERATIONS, hash(key(password, salt, DEFAULT_ITERATIONS)));
     }
 
-    /** Returns whether a key was derived from this password. */
+    /** Returns whether the key that a client sent was derived from the correct password. */
     boolean accepts(final byte[] key) {
         return MessageDigest.isEqual(verifier, hash(key));
     }

@@ -46,7 +46,7 @@ final class KvResultWriter {
     }
 
     /**
-     * Adds a record. If the value of a result's first record does not fit, only the first bytes of the value are added.
+     * Adds a record. The first record of a result may be added with only the start of its value, if the whole value does not fit.
      *
      * @param valueFrom offset within the value of the first byte to add
      * @return false if the record does not fit

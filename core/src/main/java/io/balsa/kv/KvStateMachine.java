@@ -65,7 +65,7 @@ public final class KvStateMachine implements TimedStateMachine {
         return KvRequestLayout.REVISIONS_SINCE;
     }
 
-    /** {@inheritDoc} The store extends each lease by this time step. */
+    /** {@inheritDoc} The store adds one step to each lease, because a command's timestamp can be one step behind. */
     @Override
     public int timeStepMs() {
         return KvLeases.TIME_STEP_MS;
@@ -157,8 +157,8 @@ public final class KvStateMachine implements TimedStateMachine {
         // Release the memory of compacted changes now. If the store is full, there may be no later command that
         // releases it.
         parts.store.release(room.isFull());
-        // A compaction to revision R keeps the changes of R. Another compaction can free them only after revision R + 1
-        // exists. So even a full store accepts a short put, which creates revision R + 1.
+        // A full store may accept a short put after a compaction to its newest revision R. That compaction keeps the
+        // changes of R. The put creates revision R + 1, so the next compaction can free them.
         return room.isFor(parts.store.current(), commandBytes)
                 || (parts.store.compactedRevision() == parts.store.revision()
                         && room.isPaidForBy(parts.store.historyBytes(), commandBytes));
@@ -202,7 +202,7 @@ public final class KvStateMachine implements TimedStateMachine {
         checkAdministrator("", credentials);
     }
 
-    /** {@inheritDoc} {@code user} identifies the client only if the credentials are empty. */
+    /** {@inheritDoc} The store uses {@code user} only if the credentials are empty. */
     @Override
     public void checkAdministrator(final String user, final byte[] credentials) {
         parts.access.checkAdministrator(user, credentials, timers == null ? 0 : timers.timeMs());
@@ -237,9 +237,9 @@ public final class KvStateMachine implements TimedStateMachine {
     }
 
     /**
-     * Sets how far a watch on this node may lag, in bytes of changes. A compaction does not end a watch that lags less than this. For this
-     * purpose, the store keeps the compacted changes in memory. A leader whose store is full discards these changes. The default is 0. Any
-     * thread may call this.
+     * Sets how far a watch on this node may lag, in bytes of changes. The store keeps this many bytes of compacted changes in memory, so a
+     * compaction does not end a watch that lags less. A leader whose store is full discards these changes. The default is 0. Any thread may
+     * call this.
      */
     public void allowWatchLag(final long bytes) {
         watchLagBytes = bytes;

@@ -26,7 +26,7 @@ public record KvTxnResult(long revision, boolean isThen, List<KvResult> results)
                 results(buffer, KvResultLayout.HEADER_LENGTH, KvResultLayout.resultCount(buffer)));
     }
 
-    /** Returns the result at the given position, which must belong to a put, delete or read. */
+    /** Returns the result of the operation at {@code index}. That operation must be a put, delete or read. */
     public KvRecords records(final int index) {
         return (KvRecords) results.get(index);
     }

@@ -79,7 +79,7 @@ public final class KvUsers {
     }
 
     /**
-     * Checks that a root user with a password remains. It is safe to check this in the client, because the store rejects a change that is
+     * Checks that a root user with a password remains. A check on the client side is enough, because the store rejects a change that is
      * based on outdated rights. So two clients cannot each delete one of the last two root users.
      */
     private static KvRights checked(final KvRights rights) {

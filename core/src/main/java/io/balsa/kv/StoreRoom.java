@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 /**
  * Decides whether the store may grow. Logs a message when the store becomes full, and another when the store has room again.
  *
- * <p>Some memory is reserved for the rest of the node. An open snapshot also needs memory, because the store copies pages before it changes
- * them. Threading: one owner.
+ * <p>The store must leave some memory for the rest of the node. An open snapshot also needs memory, because the store copies pages before
+ * it changes them. Threading: one owner.
  */
 final class StoreRoom {
     private static final System.Logger LOG = System.getLogger("io.balsa.kv");
@@ -20,7 +20,7 @@ final class StoreRoom {
     private final LongSupplier freeBytes;
     private final long reservedBytes;
     private boolean isFull;
-    /** The number of bytes that did not fit when the store became full. */
+    /** Memory in bytes that the rejected commands needed when the store became full. */
     private long missedBytes;
 
     /** Uses the memory limit of the process. */
@@ -72,8 +72,8 @@ final class StoreRoom {
     }
 
     /**
-     * Returns whether the history uses more than a quarter of the reserved memory, and the given commands need at most an eighth of that
-     * memory. Discarding the history then frees more memory than the commands use.
+     * Returns whether discarding the history would free more memory than the given commands use. This requires that the history uses more
+     * than a quarter of the reserved memory, and that the commands need at most an eighth.
      */
     boolean isPaidForBy(final long historyBytes, final long commandBytes) {
         return historyBytes > reservedBytes / 4 && MOST_GROWTH * commandBytes <= reservedBytes / 8;

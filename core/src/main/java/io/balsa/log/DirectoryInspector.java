@@ -26,7 +26,7 @@ public final class DirectoryInspector {
         return DataDirectory.identityOf(disk, directory);
     }
 
-    /** Returns whether a data directory belongs to a witness. Its log and its snapshots then contain no data. */
+    /** Returns whether a data directory belongs to a witness. A witness stores no commands in its log, and no state in its snapshots. */
     public static boolean isOfWitness(final Disk disk, final Path directory) {
         try {
             return IdentityFile.read(disk, directory).isWitness();
@@ -55,7 +55,7 @@ public final class DirectoryInspector {
     /**
      * Inspects a data directory.
      *
-     * @param newestSnapshot called if the manifest of the log is lost
+     * @param newestSnapshot supplies the newest snapshot; called only if the manifest of the log is lost
      * @param progress called after each log file, with the number of bytes read
      */
     public static DirectoryInspection inspect(

@@ -88,8 +88,8 @@ public final class HardStateFile implements AutoCloseable {
         if (!found) {
             throw Damage.at(file.path(), 0, "a term and a vote", "two slots that fail their checksums");
         }
-        // Write both slots again. This replaces a damaged or older slot. It also makes the state durable, which may
-        // have been only in the page cache.
+        // Write both slots again. This replaces a damaged or older slot. It also makes the state durable: so far, the
+        // state may be only in the page cache.
         sequence++;
         force();
     }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link TwoSlotFile} that stores an index of the log, so that the node still knows it after a restart. The file is created with the data
- * directory and holds 0 until an index, the <em>mark</em>, is set. So the node notices if the file is lost, and setting a mark needs no new
- * disk space.
+ * directory and holds 0 until an index, the <em>mark</em>, is set. Because the file always exists, the node notices its loss, and setting a
+ * mark needs no new disk space.
  *
  * <p>Threading: immutable; each mark has one writing thread. Errors: {@link IOException}, and {@link StorageException} for a damaged file.
  */
@@ -42,7 +42,7 @@ final class IndexMark {
     /** Content of a slot; the slot with the higher sequence is newer. */
     private record Slot(long sequence, long untilIndex, long untilTerm) {}
 
-    /** Creates the file of a new node. */
+    /** Creates this mark's file, with index 0, for a new node. */
     void create(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
         try (TwoSlotFile file = TwoSlotFile.create(disk, directory.resolve(fileName))) {
             final StoredRecord record = new StoredRecord();
@@ -73,7 +73,7 @@ final class IndexMark {
         }
     }
 
-    /** Opens the file, and writes its content again to make it durable. Until then, the content may be only in the page cache. */
+    /** Opens the file, and writes its content again to make it durable. Before this write, the content may be only in the page cache. */
     Writer openToWrite(final Disk disk, final Path directory, final StorageIdentity identity) throws IOException {
         final TwoSlotFile file = TwoSlotFile.open(disk, directory.resolve(fileName));
         boolean done = false;

@@ -56,7 +56,7 @@ public final class RecoveredEntries {
         return count < values.length ? values : Arrays.copyOf(values, 2 * count);
     }
 
-    /** Passes each run of entries with the same term to the consumer, in order. */
+    /** Passes each range of entries with the same term to the consumer, in order. */
     public void forEachTermRun(final TermRunConsumer consumer) {
         for (int i = 0; i < runCount; i++) {
             consumer.onTermRun(firstIndexes[i], terms[i]);

@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Segments that the log no longer needs, and whose files wait to be reused.
  *
- * <p>There are two steps. First, the manifest durably records that the log begins after these segments. Only then are their files reused or
- * deleted. After a crash between these two steps, recovery recognizes the files as leftovers that do not belong to the log. The deletions
- * are not synced. If a power cut brings a file back, it is again recognized as a leftover, because no later segment gets its number.
+ * <p>A segment is retired in two steps. First, the manifest durably records that the log begins after these segments. Only then are their
+ * files reused or deleted. After a crash between these two steps, recovery recognizes the files as leftovers that do not belong to the log.
+ * The deletions are not synced. If a power cut brings a file back, it is again recognized as a leftover, because no later segment gets its
+ * number.
  *
  * <p>The number of waiting files is limited to the number of files in the log. So a log that is regularly compacted to the same size reuses
- * all its files. The disk use is highest directly before a compaction. The waiting files may use only a small part of the free space,
- * because the next snapshot needs space, too.
+ * all its files. The waiting files may use only a small part of the free space, because the next snapshot needs space, too.
  *
  * <p>Threading: the appender adds segments, and the {@link SegmentAgent} calls {@link #step}. Both may take segments, but not at the same
  * time.
  */
 final class RetiredSegments {
-    /** The waiting files may use at most the free space divided by this number. One file is kept regardless of the free space. */
+    /** Files kept for reuse may use at most the free disk space divided by this number. One file is always allowed. */
     private static final int FREE_PART = 4;
 
     private final Disk disk;
@@ -62,7 +62,7 @@ final class RetiredSegments {
         return isReused;
     }
 
-    /** Returns whether there is a step to do. Any thread. */
+    /** Returns whether {@link #step} has work to do. Any thread may call this. */
     boolean isStepDue() {
         return !waiting.isEmpty();
     }
@@ -89,8 +89,8 @@ final class RetiredSegments {
     }
 
     /**
-     * Returns whether the file should be kept. A file is reused only if its entries are before the first index of the log. After a reset,
-     * new entries can have the same indexes as removed ones, and an old entry could be mistaken for a new one.
+     * Returns whether the file should be kept. A file is reused only if its entries are before the first index of the log. Otherwise, after
+     * a reset of the log, an old entry in the file could be mistaken for a new entry with the same index.
      */
     private boolean isWanted(final LogSegment segment) {
         return segment.lastIndex() <= manifest.baseIndex()
@@ -117,7 +117,7 @@ final class RetiredSegments {
         return null;
     }
 
-    /** Deletes the file of a segment that {@link #take} would return. Returns false if there is none. */
+    /** Deletes the file of one reusable segment, see {@link #take}. Returns false if no segment is reusable. */
     boolean deleteOne() throws IOException {
         final LogSegment segment = take();
         if (segment == null) {
@@ -132,7 +132,7 @@ final class RetiredSegments {
         reusable.add(segment);
     }
 
-    /** Deletes all waiting files when the log is closed. */
+    /** Deletes the files of all retired segments. Called when the log is closed. */
     void close() throws IOException {
         boolean more = true;
         while (more) {

@@ -29,14 +29,14 @@ public final class SegmentAgent implements Agent {
         checkpointNs = clock.nanoTime();
     }
 
-    /** Wakes the agent's thread if it sleeps and there is a step to do. */
+    /** Wakes the agent's thread if it sleeps and there is work to do. */
     public void wake() {
         if (log.isStepDue()) {
             idleStrategy.wake();
         }
     }
 
-    /** Returns the idle strategy for the agent's thread. It parks until there is a step to do, or for a short time. */
+    /** Returns the idle strategy for the agent's thread. It parks the thread until there is work or a short timeout ends. */
     public IdleStrategy idleStrategy() {
         return idleStrategy;
     }

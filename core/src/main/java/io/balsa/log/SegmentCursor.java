@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
  * pins its current segment: the memory of that segment stays valid even if a compaction removes the segment, or if other segments are
  * opened.
  *
- * <p>A cursor of the appender reads an entry from the {@link AppendBuffer} as long as the entry is in that buffer. Those bytes were
- * verified when they were appended, are probably in the processor's cache, and cause no page fault. Damage to the entry in the file is
- * noticed only by the next reader of the file.
+ * <p>A cursor on the thread that appends reads an entry from the {@link AppendBuffer} as long as the entry is in that buffer. Those bytes
+ * were verified when they were appended, are probably in the processor's cache, and cause no page fault. This cursor then does not notice
+ * damage to the entry's copy in the file.
  *
  * <p>Threading: one owner.
  */
 final class SegmentCursor implements LogCursor {
     private final SegmentedLog log;
-    /** The append buffer; null unless this cursor belongs to the appender. */
+    /** The append buffer; null unless this cursor belongs to the thread that appends. */
     private final @Nullable AppendBuffer tail;
 
     private final FrameChecksum checksum = FrameChecksum.forColdBytes();
@@ -119,15 +119,15 @@ final class SegmentCursor implements LogCursor {
         return holder == null ? buffer : holder.memory();
     }
 
-    /** Returns where the frame at an offset of the segment begins in {@link #memoryOf}. */
+    /** Converts a frame's offset in the segment to its offset in the buffer that {@link #memoryOf} returns. */
     private int placeOf(final int offset) {
         final AppendBuffer holder = tailWith(offset);
         return holder == null ? offset : offset - holder.base();
     }
 
     /**
-     * Verifies the next entry together with the following ones. The check ends at the next offset that the segment's offset index stores,
-     * or at the last committed entry if that comes first.
+     * Verifies the next entry together with the following ones. The check ends at the next entry that is listed in the segment's offset
+     * index, but no later than the last committed entry.
      */
     private void check(final long lastIndex) {
         if (nextIndex > knownIndex || nextOffset >= knownEnd) {
@@ -157,7 +157,7 @@ final class SegmentCursor implements LogCursor {
             }
         }
         if (end == nextOffset || !EntryFrame.areSealed(buffer, nextOffset, end - nextOffset, checksum)) {
-            // One of these entries is damaged. The entries before it can still be read, one at a time.
+            // One of the checked entries is damaged. Check one entry at a time, so earlier ones stay readable.
             if (!EntryFrame.isValid(buffer, nextOffset, knownEnd - nextOffset, checksum)) {
                 throw damaged(nextOffset);
             }
@@ -167,8 +167,8 @@ final class SegmentCursor implements LogCursor {
     }
 
     /**
-     * Returns false while the header of the next entry's segment is not durable. The entries of a segment are written only after a sync has
-     * made its header durable. The caller tries again later.
+     * Returns false while the next entry is in a segment whose header is not durable yet. The entries of a segment are written only after a
+     * sync has made its header durable. The caller tries again later.
      */
     @Override
     public boolean tryNext(final long lastIndex) {
@@ -181,7 +181,8 @@ final class SegmentCursor implements LogCursor {
     }
 
     /**
-     * Updates {@code knownIndex} and {@code knownEnd}. Up to these limits, the cursor can read without looking at fields of the appender.
+     * Updates {@code knownIndex} and {@code knownEnd}. Up to these limits, the cursor can read without accessing fields that the appending
+     * thread writes.
      */
     private void advance(final long lastIndex) {
         LogSegment current = segment;
@@ -211,8 +212,8 @@ final class SegmentCursor implements LogCursor {
         }
         segment = found;
         buffer = found.buffer();
-        // Let the checksum allocate its objects now: the cursor may allocate only when it moves to another segment. The
-        // first checksum may come much later, if the first entries are read from the append buffer.
+        // Prepare the checksum now, because the cursor may allocate only when it moves to another segment. Its first
+        // use may come much later: entries from the append buffer need no checksum.
         checksum.prepare(buffer);
         if (found.lastIndex() == LogSegment.OPEN) {
             // The search for the entry reads the mapped file, so first write the buffered frames to the file.

@@ -22,8 +22,8 @@ import org.agrona.BitUtil;
  * one does not affect the other. Their page holds no entries, so writing entries never rewrites these two records. A segment whose header
  * is still zero is a spare: it is prepared, but not in use yet. All numbers are little-endian.
  *
- * <p>In a reused file, a record in the third sector marks the file as reused. The checksums of its old sectors start at the offset
- * {@code capacity}. After the entries of such a file, only the rest of the page is zero; {@link StaleSectors} describes what follows.
+ * <p>In a reused file, a record in the third sector marks the file as reused. The checksums of the file's old sectors start at the offset
+ * {@code capacity}. After the last entry, zeroes fill only the rest of that page. {@link StaleSectors} describes the later pages.
  */
 final class SegmentLayout {
     /** Size of the header page. Segment sizes are a multiple of it. */
@@ -65,7 +65,7 @@ final class SegmentLayout {
     }
 
     /**
-     * Returns the highest index that an entry at an offset can have.
+     * Returns an upper bound for the index of the entry at {@code offset}. It assumes that the entries in between are empty.
      *
      * @param index index of an earlier entry
      * @param end offset at which that earlier entry ends
@@ -80,8 +80,8 @@ final class SegmentLayout {
     }
 
     /**
-     * Returns the name for the file of a removed segment that is kept to become a later segment. Unlike other unfinished files, this file
-     * already has all its disk space allocated.
+     * Returns the name under which a removed segment's file is kept for reuse. Unlike other unfinished files, this file already has all its
+     * disk space allocated.
      */
     static String keptName(final long sequence) {
         return fileName(sequence) + ".cut" + UNFINISHED_SUFFIX;

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Removes all entries of a segment after an offset. Even after a crash, either all of them are removed or none.
  *
  * <p>The cut is recorded on disk for two reasons. First, after a crash, removed entries and their replacements must never be next to each
- * other. Removed entries still have valid checksums, and a replacement may have a lower term (figure 8 of the Raft paper). So if a removed
- * entry followed a new entry, recovery could not detect that by index or term. Second, an interrupted cut must not look like damage in the
- * middle of the log. So the cut has three steps, each durable before the next:
+ * other. Removed entries still have valid checksums, and a replacement may have a lower term (figure 8 of the Raft paper). So recovery
+ * could not tell by index or term that the entry after a new entry is a removed one. Second, an interrupted cut must not look like damage
+ * in the middle of the log. So the cut has three steps, each durable before the next:
  *
  * <ol>
  *   <li>Write the record "cut from here" to the header page of the segment.
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param fromOffset offset of its frame
  */
 record SuffixCut(long fromIndex, int fromOffset) {
-    /** Writes the record: step 1. */
+    /** Writes the record of the cut to the header page (step 1). */
     void begin(final LogSegment segment) throws IOException {
         final StoredRecord record = new StoredRecord();
         new SuffixCutEncoder()
@@ -57,8 +57,8 @@ record SuffixCut(long fromIndex, int fromOffset) {
 
     /**
      * Renames the file of a removed segment, so that it can be reused for the next segment. Deletes the file if that fails: on a full disk,
-     * the new name may need space, and the cut must still end. If the file is deleted, the log has no reserved room for the entries that
-     * replace the removed ones. If the log then cannot create a segment for the new entries, the node stops.
+     * the new name may need space, and the cut must complete anyway. If the file is deleted, the log has no reserved room for the entries
+     * that replace the removed ones. If the log then cannot create a segment for the new entries, the node stops.
      *
      * @return whether the file was kept
      */

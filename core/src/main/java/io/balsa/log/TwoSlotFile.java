@@ -27,9 +27,9 @@ import java.nio.file.Path;
  * that uses the file defines the record's content, and decides which of two records is newer. If slot 1 was found damaged, the next write
  * begins with that slot, because slot 0 is then the only copy.
  *
- * <p>A slot that could not be read is written as a whole page. Before a shorter write, the kernel would read the page, and that read would
- * fail again. Writing the whole page of slot 1 also sets the {@link #word} to zero. The caller must read both slots before the first write,
- * so that this class knows which slot is unreadable.
+ * <p>A slot that could not be read is written as a whole page. For a shorter write, the kernel would first read the page, and that read
+ * would fail again. Writing the whole page of slot 1 also sets the {@link #word} to zero. The caller must read both slots before the first
+ * write, so that this class knows which slot is unreadable.
  *
  * <p>Threading: one caller at a time, plus one thread that syncs. Errors: {@link IOException} with the name of the file.
  */
@@ -48,7 +48,7 @@ final class TwoSlotFile implements AutoCloseable {
     private final DiskFile file;
     /** The slot that the disk could not read, or {@link #NONE}. */
     private int lostSlot = NONE;
-    /** The slot with which the next {@link #writeBoth} begins. */
+    /** The slot that {@link #writeBoth} writes first. A damaged slot goes first, so that a crash cannot destroy the only intact copy. */
     private int firstSlot;
 
     private TwoSlotFile(final DiskFile file) {

@@ -24,7 +24,10 @@ final class HttpConnection implements AutoCloseable {
 
     private final SocketChannel channel;
     private final SelectionKey key;
-    /** Direct memory for the socket. It is allocated in advance, because the state machine may later use all available direct memory. */
+    /**
+     * Direct memory for socket reads and writes. It is allocated in advance, because the state machine may later use all available direct
+     * memory.
+     */
     private final ByteBuffer transfer;
 
     private final ByteBuffer request = ByteBuffer.allocate(MAX_REQUEST_BYTES);

@@ -153,7 +153,8 @@ public final class MonitoringPort implements AutoCloseable {
         try {
             return connection.proceed(this::page);
         } catch (final IOException | OutOfMemoryError e) {
-            // The client has closed the connection, or there is no memory for this page. Shorter pages may still work.
+            // The client has closed the connection, or there is no memory for this page. Later requests for shorter
+            // pages may succeed.
             return false;
         }
     }

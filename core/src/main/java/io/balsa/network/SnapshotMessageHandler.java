@@ -23,7 +23,7 @@ public interface SnapshotMessageHandler {
      * leader keeps waiting, even if this node follows that leader later.
      */
     default void onIgnoredOffer(final int from, final long term, final SnapshotId id) {
-        // Optional: offers are ignored only in a group whose logs have an origin (a random id).
+        // Does nothing by default. Only nodes whose logs have an origin (a random id) ever ignore an offer.
     }
 
     /**
@@ -39,7 +39,7 @@ public interface SnapshotMessageHandler {
 
     /** Called when some bytes of a part have arrived. On a slow network, the rest may take seconds. */
     default void onSnapshotPartArriving(final int from) {
-        // Optional: only needed to distinguish a node that is sending from a silent one.
+        // Does nothing by default. Override it to distinguish a slow sender from one that has stopped.
     }
 
     /**
@@ -49,7 +49,7 @@ public interface SnapshotMessageHandler {
      */
     void onSnapshotGone(int from, SnapshotId newest);
 
-    /** Called when the sender reports that its snapshot transfer has ended. This node may be the leader that offered the snapshot. */
+    /** Called when a follower reports whether the transfer of an offered snapshot succeeded. */
     void onSnapshotEnded(int from, long term, long index, boolean succeeded);
 
     /** Called when the connection to a member has ended. Messages that were being sent may be lost. */

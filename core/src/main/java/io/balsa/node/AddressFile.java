@@ -24,15 +24,15 @@ import org.agrona.concurrent.NanoClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file {@code addresses} in the data directory. It has one {@link StoredRecord} for each announcement that the node knows, and is
- * replaced as a whole. A cluster in which no node has joined or moved has no such file.
+ * The file {@code addresses} in the data directory. It has one {@link StoredRecord} for each announced member address that the node knows,
+ * and is replaced as a whole. A cluster in which no node has joined or moved has no such file.
  *
  * <p>The node also works without the file, because nodes repeat their announcements. So a damaged record is skipped, and a failed write is
  * repeated later.
  *
  * <p>The operator may change the address of a node in the setting {@code members}. That address then replaces the stored record, so the
- * operator can move all nodes at once. The new address gets the next generation. Otherwise, members that are still running would overwrite
- * it with the former address.
+ * operator can move all nodes at once. The new address gets a higher generation number than the stored one. Otherwise, members that are
+ * still running would overwrite it with the former address.
  *
  * <p>Threading: {@link #doWork} runs on the thread for disk work. The consensus duty cycle calls the other methods.
  */
@@ -62,7 +62,7 @@ final class AddressFile implements Agent {
         path = config.dataDirectory().resolve(NAME);
     }
 
-    /** Returns the stored announcements that are still valid. Called once, before the agent runs. */
+    /** Returns the stored address announcements that are still valid. Called once, before this agent starts. */
     List<Announcement> read() {
         final List<Announcement> valid = new ArrayList<>();
         if (!disk.exists(path)) {
@@ -102,8 +102,8 @@ final class AddressFile implements Agent {
             return null;
         }
         final Announcement announcement = new Announcement(stored.memberId(), stored.generation(), stored.address());
-        // The node always keeps the record of its own address, because its next announcement needs a higher generation
-        // than that record.
+        // Always keep the record of this node's own address. Its next announcement must have a higher generation number
+        // than this record.
         if (stored.memberId() == config.nodeId() || stored.settingChecksum() == settingChecksum(stored.memberId())) {
             return announcement;
         }
@@ -112,8 +112,8 @@ final class AddressFile implements Agent {
     }
 
     /**
-     * Returns an announcement that replaces {@code former}: it has the address from the setting {@code members}, and the next generation.
-     * Returns null if the setting has no usable address, or if {@code former} cannot have a next generation.
+     * Returns an announcement that replaces {@code former}, with the address from the setting {@code members} and a generation one higher.
+     * Returns null if the setting has no usable address, or if the generation of {@code former} cannot be increased.
      */
     private @Nullable Announcement replacement(final Announcement former) {
         final Member entry = config.member(former.nodeId());

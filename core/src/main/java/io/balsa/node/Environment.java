@@ -39,7 +39,7 @@ public interface Environment extends AutoCloseable {
     /** Returns 64 random bits, for identities and election timeouts. */
     long nextRandom();
 
-    /** Returns the inputs for the duty cycle of the node. */
+    /** Returns the external inputs, such as socket events, that the node's main loop waits for. */
     Arrivals arrivals();
 
     /**

@@ -81,11 +81,10 @@ final class LeaderClock {
         return isUsed ? FRAME_BYTES : 0;
     }
 
-    /** Called at the start of a duty cycle. Sets the clock if a timer has expired. Returns the number of appended entries. */
+    /** Called at the start of a duty cycle. Appends a time entry if a timer has expired. Returns the number of appended entries. */
     int startCycle() {
-        // If a time entry was written for a command and is still the last entry of the log, that command is waiting for
-        // space. That command gets no new time entry. Otherwise, at each attempt, a new time entry could take the space
-        // that the command needs.
+        // If the log still ends with a time entry that was written for a command, that command is waiting for log
+        // space. Reuse this time entry: a new one at each attempt could take the space that the command needs.
         isKept = isFollowed && writtenTerm == raft.term() && writtenIndex == raft.lastIndex();
         isSet = false;
         isFollowed = false;
@@ -142,8 +141,8 @@ final class LeaderClock {
     }
 
     /**
-     * Handles the rejection of a request. If the rejected command was waiting for space, the next command must not reuse the time entry
-     * that was written for it.
+     * Handles the rejection of a request. If the rejected command was waiting for space, the next command must not reuse the time entry of
+     * the rejected command.
      */
     void onRefused() {
         isKept = false;
@@ -170,9 +169,8 @@ final class LeaderClock {
     }
 
     /**
-     * Returns false if a connected member runs the first release, because that member would stop when it applies a time entry. After the
-     * first time entry, all members are known to support such entries. This holds even if a member reports an older protocol because of
-     * {@code peer.version}.
+     * Returns whether all connected members support time entries. Balsa's first release does not, and would stop when it applies such an
+     * entry. After the first time entry, the result stays true, even if a member reports an older protocol because of {@code peer.version}.
      */
     private boolean isEntryKnownToMembers() {
         if (apply.timeMs() != 0) {

@@ -139,8 +139,8 @@ final class NodeArchive implements Agent, AutoCloseable {
     }
 
     /**
-     * Waits while the archiver copies the last entries. If that takes too long, the archiver's thread ends later by itself. This is safe,
-     * because that thread shares no memory or file with the log.
+     * Waits while the archiver copies the last entries. If that takes too long, this method returns, and the archiver's thread ends later.
+     * This is safe, because that thread shares no memory or file with the log.
      */
     @Override
     public void close() {
@@ -192,8 +192,8 @@ final class NodeArchive implements Agent, AutoCloseable {
 
         @Override
         public long currentMs() {
-            // Read the time first. If the thread pauses before it reads the age, the computed time is earlier than the
-            // true one. That is safe: the state only seems older than it is.
+            // Read the clock before the age of the state. A pause between the two reads then only makes the state seem
+            // older than it is, which is safe.
             final long nowMs = timeMs();
             final long ageNs = status.provenStateAgeNs();
             return ageNs == StateAge.NONE ? 0 : nowMs - TimeUnit.NANOSECONDS.toMillis(ageNs);

@@ -161,8 +161,8 @@ final class NodeRecovery implements AutoCloseable {
 
     /**
      * Returns the highest index that this node knows to be committed, 0 for none. The result is the stored index of the last committed
-     * membership entry, unless that index cannot be trusted. The index cannot be trusted if the log was damaged, replaced by an older copy,
-     * or copied at a different time than the file with the index. The log may then have an uncommitted entry at this index.
+     * membership entry, unless that index cannot be trusted. It cannot be trusted if the log was damaged or replaced by an older copy. The
+     * same holds if the log and the index's file were copied at different times. The log may then have an uncommitted entry at this index.
      */
     private long committedIndex(final TermTable terms) {
         if (mustCatchUpTo != 0) {
@@ -170,8 +170,8 @@ final class NodeRecovery implements AutoCloseable {
         }
         final long term = directory.membershipTerm();
         if (term == 0) {
-            // The first release of Balsa stored the index without a term, and that index could be ahead of the durable
-            // log. So limit it to the last index of the log.
+            // Balsa's first release stored the membership index without a term. That index can be ahead of the durable
+            // log, so limit it to the log's last index.
             return Math.min(membershipIndex, log.lastIndex());
         }
         return terms.matches(membershipIndex, term) ? membershipIndex : 0;
@@ -208,8 +208,8 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Removes the record that {@code noteLoss} has stored. This happens as soon as the log again contains all entries that the node may
-     * have acknowledged. The node then votes again.
+     * Removes the record of lost entries that {@code noteLoss} has stored. This happens as soon as the log again contains all entries that
+     * the node may have acknowledged. The node then votes again.
      */
     void noteVoting(final boolean mayVote) {
         if (mustCatchUpTo > 0 && mayVote) {
@@ -220,9 +220,8 @@ final class NodeRecovery implements AutoCloseable {
     }
 
     /**
-     * Stores durably that a membership entry is committed, before the change takes effect. Once the change has taken effect, the operator
-     * may stop the removed members. Without the stored index, this node could restart with the old membership and wait for their votes
-     * forever.
+     * Durably stores the index of a committed membership entry, before the change takes effect. Afterwards, the operator may stop the
+     * removed members. Without the stored index, this node could restart with the old membership and wait for their votes forever.
      */
     void noteMembership(final long index, final long term) {
         if (index > membershipIndex) {
@@ -274,7 +273,7 @@ final class NodeRecovery implements AutoCloseable {
         CloseHelper.closeAll(peerIndexes, log, hardState, directory);
     }
 
-    /** Fills a term table from runs of entries with the same term. A run ends where the next run starts. */
+    /** Fills a term table from runs (ranges of entries with the same term). Each run ends where the next one starts. */
     private static final class TermRunCollector {
         private final TermTable terms;
         private long firstIndex;

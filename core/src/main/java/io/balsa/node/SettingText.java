@@ -23,7 +23,7 @@ final class SettingText {
 
     private SettingText() {}
 
-    /** Returns the text from which {@link #directory} returns the given directory. */
+    /** Formats a directory as the value of a setting. {@link #directory} parses that value. */
     static String of(final Path directory) {
         final String path = directory.toString();
         return isForAShell(path) ? asItStands(path) : path;
@@ -35,7 +35,7 @@ final class SettingText {
                 && FOR_A_SHELL.matcher(path).find();
     }
 
-    /** Returns the same path with the prefix {@code ./} or {@code /.}, which turns off the checks for common mistakes. */
+    /** Returns the same path with the prefix {@code ./} or {@code /.}. With this prefix, {@link #directory} takes the text literally. */
     private static String asItStands(final String path) {
         return (path.startsWith("/") ? "/." : "./") + path;
     }
@@ -48,8 +48,8 @@ final class SettingText {
     }
 
     /**
-     * Reads the data directory. Rejects text that only a shell would expand, such as {@code ~} or a variable. No shell processes the
-     * settings, so this text would become the name of a directory.
+     * Reads the data directory. Rejects text that only a shell would expand, such as {@code ~} or a variable. The settings are not
+     * expanded, so such text would be taken literally as a directory name.
      */
     static Path directory(final String key, final String value) {
         if (value.isEmpty()) {
@@ -84,7 +84,7 @@ final class SettingText {
         return value.isEmpty() || value.equals("0") ? new int[0] : ids(key, value);
     }
 
-    /** Returns the text that {@link #ids} reads. */
+    /** Formats node ids as the value of a setting. {@link #ids} parses that value. */
     static String of(final int[] ids) {
         return Arrays.stream(ids).mapToObj(Integer::toString).collect(Collectors.joining(","));
     }

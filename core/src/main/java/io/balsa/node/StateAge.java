@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * of the leader and the current time. When it has applied the entries up to this index, the age of its state counts from the recorded time.
  * The node then records the leader's commit index and the time again. While the node knows no leader, the state gets older.
  *
- * <p>A node needs some ticks to notice that its leader is gone, and a paused process has no ticks. So directly after a pause, the node may
- * believe that a very old state is up to date. {@link #provenNs} avoids this error: it does not count the state as up to date during the
- * first ticks after a pause.
+ * <p>A node needs some ticks to notice that its leader is gone, and no ticks run while the process is paused. So directly after a pause,
+ * the node may believe that a very old state is up to date. {@link #provenNs} avoids this error: it does not count the state as up to date
+ * during the first ticks after a pause.
  *
  * <p>Threading: the consensus duty cycle calls {@link #tick}, and any thread may read.
  */
@@ -46,15 +46,15 @@ final class StateAge {
     }
 
     /**
-     * Returns the age of the state in nanoseconds. The first ticks after a pause of the process do not count as proof that the state is up
-     * to date. Returns {@link #NONE} if the state was never known to be up to date.
+     * Returns the age of the state in nanoseconds. After a process pause, the age keeps growing for some ticks, because the node may not
+     * have noticed yet that its leader is gone. Returns {@link #NONE} if the state was never known to be up to date.
      */
     long provenNs(final long nowNs) {
         final long atNs = provenAtNs.getAcquire();
         return atNs == NONE ? NONE : Math.max(0, nowNs - atNs);
     }
 
-    /** Returns the age in nanoseconds, at most the time since the start of the node. */
+    /** Returns the age of the state in nanoseconds. The result is at most the time since the node started. */
     long ns(final long nowNs) {
         return Math.max(0, nowNs - currentAtNs.getAcquire());
     }

@@ -4,17 +4,17 @@ import io.balsa.codec.StoredRecord;
 import org.agrona.BitUtil;
 
 /**
- * Computes the positions of the parts in a snapshot file. Part 0 is the head, then the chunks follow, and the last part is the end.
+ * Computes the positions of the parts in a snapshot file. Part 0 is the head. The chunks follow, and the last part is the end record.
  *
  * @param fileLength length of the file in bytes
- * @param chunkLength length of all chunks in bytes; only the last chunk can be shorter
+ * @param chunkLength length of each chunk in bytes; only the last chunk can be shorter
  */
 record SnapshotShape(long fileLength, int chunkLength) {
     private static final int RECORD_LENGTH = StoredRecord.LENGTH;
     /** Combined length of the head and the end record, in bytes. */
     private static final long LEAST_LENGTH = 2L * RECORD_LENGTH;
 
-    /** Returns whether a snapshot file can have this length. The chunk length is not considered. */
+    /** Returns whether a snapshot file can have this length. The check does not depend on the file's actual chunk length. */
     static boolean isFileLength(final long length) {
         final long mostParts = (length - LEAST_LENGTH) / SnapshotConfig.MIN_CHUNK_LENGTH;
         return length >= LEAST_LENGTH && length % RECORD_LENGTH == 0 && mostParts < Integer.MAX_VALUE - 2;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class TlsStream {
     private static final ByteBuffer[] NOTHING = {ByteBuffer.allocate(0)};
     private static final int NO_ROOM = -1;
-    /** A buffer holds two records, so that one system call can transfer more than one record. */
+    /** A buffer holds two TLS records, so that one system call can transfer more than one record. */
     private static final int RECORDS = 2;
 
     private final SSLEngine engine;
@@ -117,9 +117,8 @@ final class TlsStream {
     }
 
     /**
-     * Returns whether a whole message of the handshake has arrived. The result is valid only on the accepting side. There, the engine has a
-     * task to run or an answer to send only after a whole message. A check for a task alone is not enough, because the engines of
-     * some providers never have tasks.
+     * Returns whether a whole message of the handshake has arrived. The result is valid only on the accepting side. There, a task to run or
+     * an answer to send shows that the engine has read a whole message. Both are checked, because some TLS providers never use tasks.
      */
     boolean hasMessage() {
         return hasMessage;
@@ -179,8 +178,8 @@ final class TlsStream {
     }
 
     /**
-     * Encrypts and writes as many bytes as the socket accepts. Some further bytes may be encrypted and stay in the buffer. Returns the number of
-     * bytes that were taken from {@code sources}.
+     * Encrypts and writes as many bytes as the socket accepts. Encrypted bytes that the socket does not accept stay in the buffer. Returns
+     * the number of bytes that were taken from {@code sources}.
      */
     long write(final ByteBuffer[] sources, final int offset, final int length) throws IOException {
         long written = 0;
@@ -190,8 +189,8 @@ final class TlsStream {
             if (count == NO_ROOM) {
                 hasRoom = flush();
                 if (engine.isOutboundDone()) {
-                    // The engine will never encrypt again. The JDK may close the output by itself after the other side
-                    // has closed its output.
+                    // The engine's output is closed for good. The JDK may close it automatically after the other side
+                    // has closed its own output.
                     throw new ClosedChannelException();
                 }
             } else {
@@ -235,9 +234,9 @@ final class TlsStream {
     }
 
     /**
-     * Sends a last record, if the socket accepts it at once. The record marks the end of the stream, or says why the handshake failed.
-     * Nothing is sent if the owner closes the connection during a handshake that has not failed. At that point, the other side is not yet
-     * able to decrypt the record, and would report an error.
+     * Sends a last TLS record, if the socket accepts it at once. The record marks the end of the stream, or says why the handshake failed.
+     * Nothing is sent if the owner closes the connection during a handshake that has not failed. The other side could not yet decrypt the
+     * record, and would report an error.
      */
     void sendLast() {
         try {

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The bytes of a command: the version that it needs, and the command as the codec has encoded it. The documentation of this package shows
- * the layout.
+ * The bytes of a command: the command version that it needs, followed by the codec's bytes. The documentation of this package shows the
+ * layout.
  *
  * <p>The text of a rejection is part of the replicated state, so all releases must use the same text.
  */

@@ -67,8 +67,8 @@ public interface TypedStateMachine<C, Q, R> extends StateMachine {
     /**
      * Replaces the whole state with a state that {@link #save} has returned. That call may have run on this node or on another one.
      *
-     * <p>The state may come from an earlier build. During a rolling upgrade it may also come from the next build, but only until the
-     * command version of that build is active.
+     * <p>The state may come from an earlier build. During a rolling upgrade it may also come from the next build, but only while the new
+     * command version of that build is not active yet.
      */
     void load(byte[] state);
 

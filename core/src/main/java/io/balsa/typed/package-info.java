@@ -21,8 +21,8 @@
  * </pre>
  *
  * <p>The version is the lowest {@link io.balsa.statemachine.StateMachine#commandVersion commandVersion} that can apply the command. Until that
- * version is active, all nodes reject the command. Old and new builds use the same text for this rejection. The nodes do not even decode the
- * command, because with some codecs an old build would silently skip the new fields. Queries and results have no version; they consist only of
+ * version is active, all nodes reject the command. Old and new builds reject it with the same text. The nodes do not decode a rejected
+ * command, because with some codecs an old build would silently skip new fields. Queries and results have no version; they consist only of
  * the codec's bytes.
  */
 @NullMarked

@@ -152,8 +152,8 @@ final class AuthService {
     }
 
     /**
-     * Creates a method that changes the rights. This node applies the change before it answers, because it uses its local copy of the
-     * rights to check watches and serializable reads.
+     * Creates a method that changes the rights. The answer waits until this node has applied the change, because the node checks watches
+     * and serializable reads against its local copy of the rights.
      */
     private <Q extends Record> ApiMethod<Q, AuthResponse> change(
             final String name,
@@ -200,8 +200,8 @@ final class AuthService {
     }
 
     /**
-     * Returns the caller's own user and roles if they include the requested user or role. Otherwise, reads all users and roles, which only
-     * a caller with the role root may do.
+     * Returns the caller's own user and roles if they include the requested user or role. Otherwise, reads all users and roles; this
+     * requires the role root.
      */
     private static KvRights readable(final KvUsers users, final Predicate<KvRights> isEnough) {
         final KvRights own = users.readOwn();
@@ -224,8 +224,7 @@ final class AuthService {
     }
 
     /**
-     * Reads the rights without logging in. This is possible only on the local node, so the method first waits until that node has applied
-     * the newest changes.
+     * Reads the rights from this node's own copy, which needs no login. First waits until this node has applied the newest changes.
      */
     private KvUsers.Version newestRights() {
         access.catchUp().join();
@@ -255,8 +254,8 @@ final class AuthService {
     }
 
     private UnaryOperator<KvRights> changePassword(final UserChangePasswordRequest request) {
-        // As in etcd 3.5, a user whose password was changed to an empty one cannot log in. But a new user can have an
-        // empty password.
+        // As in etcd 3.5, changing a password to an empty one disables the login. Only a new user can get an empty
+        // password.
         final KvPassword password = request.password().isEmpty() ? null : KvPassword.of(request.password());
         return rights -> rights.withUser(
                 request.name(),

@@ -23,7 +23,7 @@ record HttpPage(HttpResponseStatus status, String contentType, byte[] content) {
         return new HttpPage(status, TEXT, utf8(content + "\n"));
     }
 
-    /** Describes the failure of a call. */
+    /** Returns the error page for a failed call. */
     static HttpPage error(final Status status) {
         final String text =
                 quoted(status.getDescription() == null ? status.getCode().name() : status.getDescription());

@@ -80,8 +80,8 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     }
 
     /**
-     * A watch without a start revision gets all changes after its arrival, not only those after the check of its rights. Clients often send
-     * a put directly after the request, without waiting for its answer.
+     * Checks the client's rights and creates a watch. Without a start revision, the watch starts when the request arrives, not when the
+     * check ends. Otherwise it could miss a put that the client sends directly after the request.
      */
     private CompletionStage<?> checkAndCreate(final WatchCreateRequest request) {
         final long atArrival = revision.getAsLong();
@@ -124,7 +124,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
         });
     }
 
-    /** Formats a status as the text that clients expect. */
+    /** Formats a gRPC status as the error text that etcd clients expect. */
     private static String refusal(final String code, final Status status) {
         return "rpc error: code = " + code + " desc = " + status.getDescription();
     }
@@ -184,8 +184,8 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
     }
 
     /**
-     * Answers a waiting progress request, unless a watch has already reached a higher revision than the answer would report. The client
-     * takes the answer as valid for all watches of the stream.
+     * Answers a waiting progress request. The client applies the reported revision to all watches of the stream. So the answer is delayed
+     * while the client already knows a higher revision for any watch.
      */
     synchronized void answerProgress() {
         if (isProgressRequested) {
@@ -198,7 +198,7 @@ final class WatchStream implements ApiCall.Listener<WatchRequest> {
      * already knows a higher revision for one of these watches.
      */
     private boolean trySendProgress(final long id, final Collection<Watch> receivers) {
-        // Never report more than the newest revision of this node. A watch may start at a future revision.
+        // A watch may start at a future revision, so limit the result to the newest revision of this node.
         final long progress = receivers.stream().mapToLong(Watch::revision).reduce(revision.getAsLong(), Math::min);
         if (!receivers.stream().allMatch(watch -> watch.allowsProgress(progress))) {
             return false;

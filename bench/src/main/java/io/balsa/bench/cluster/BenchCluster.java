@@ -24,8 +24,8 @@ public interface BenchCluster extends AutoCloseable {
     ClusterWatch watch();
 
     /**
-     * Returns how long a node's commands have spent in each stage so far. The result is empty if the node records no times,
-     * or if its disk is on another machine.
+     * Returns how long a node's commands have spent in each processing stage so far. The result is empty if the node records no times, or
+     * if its disk is on another machine.
      *
      * @throws StorageException if the file with the times cannot be read
      */

@@ -48,7 +48,7 @@ public class KvPutBenchmark {
         }
     }
 
-    /** Starts a snapshot if the benchmark needs one. */
+    /** Starts a snapshot if the parameter {@code snapshot} is {@code open}. */
     @Setup(Level.Iteration)
     public void begin() {
         if (snapshot.equals("open")) {

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.State;
  *
  * <p>With 0 payload bytes, only the consensus cores run. They handle only indexes and terms. With a payload, each replica also stores the
  * bytes. The leader writes a frame with a checksum for each entry, and the followers check and copy the frame. In a real node, the log and
- * the network do the same.
+ * the network do this work.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -43,7 +43,7 @@ public class ProposeCommitBenchmark {
         group = new InProcessGroup(size, payloadBytes, true);
     }
 
-    /** One entry at a time. */
+    /** Commits one entry at a time. */
     @Benchmark
     public long single() {
         return group.commit(1);

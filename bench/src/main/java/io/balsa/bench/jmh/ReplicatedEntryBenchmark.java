@@ -12,8 +12,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * Cost of one entry, from its proposal until all members have committed it. The setups match the benchmarks of other consensus libraries:
- * one thread does the work of all members, and copies the payload into each log.
+ * Cost of one entry, from its proposal until all members have committed it. The setup is the same as in the benchmarks of other consensus
+ * libraries: one thread does the work of all members, and copies the payload into each log.
  *
  * <p>There are no checksums, because those libraries have none in their core. {@link ProposeCommitBenchmark} includes checksums.
  */

@@ -8,9 +8,8 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Measures how much time the log adds to a sync. Also measures which share of the disk's speed the log reaches when many
- * writers wait for their syncs. The log is compared with a minimal loop of {@code pwrite} and {@code fdatasync} on a
- * preallocated file on the same disk.
+ * Measures how much time the log adds to a sync. Also measures the log's throughput with many writers, as a share of the disk's throughput.
+ * The log is compared with a minimal loop of {@code pwrite} and {@code fdatasync} on a preallocated file on the same disk.
  *
  * <p>The log and the loop take turns. With many writers, each turn of the log fills one segment. So each turn includes one switch to a new
  * segment, and the preallocation of one segment file. The time counts from the end of the first sync to the end of the last sync. The

@@ -69,7 +69,7 @@ public final class PeersDirectory {
         return path.resolve("report").resolve("index.html");
     }
 
-    /** Returns the headline table in Markdown. */
+    /** Returns the path of the Markdown file with the summary table. */
     public Path table() {
         return path.resolve("report").resolve("report.md");
     }

@@ -66,7 +66,7 @@ public record ProcessorTime(long busy, long stolen, long total, long throttledNs
         return new ProcessorTime(total - idle - stolen, stolen, total, throttledUs * NS_PER_US, atNs);
     }
 
-    /** Returns the share of processor time withheld from the machine since an earlier reading, 0 to 1. */
+    /** Returns the share of processor time lost to the host or to a CPU quota since an earlier reading, 0 to 1. */
     public double refusedSince(final ProcessorTime earlier) {
         final double stolenShare = (stolen - earlier.stolen) / (double) Math.max(1, total - earlier.total);
         final double throttledShare =

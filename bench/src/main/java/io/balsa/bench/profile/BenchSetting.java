@@ -53,8 +53,8 @@ public enum BenchSetting {
      */
     KNEE_PERCENTILE("knee.percentile", Kind.PERCENTILE, "99"),
     /**
-     * Highest allowed value of the response time at the percentile {@code knee.percentile}, in milliseconds. 0 or an empty value turns the
-     * search for the knee off.
+     * Highest allowed value of the response time at the percentile {@code knee.percentile}, in milliseconds. 0 or an empty value turns off
+     * the search for the knee, which is the highest rate that meets this limit.
      */
     KNEE_OBJECTIVE_MS("knee.objective.ms", Kind.OBJECTIVE, "0"),
     /** First rate of the search for the knee, in commands per second. */
@@ -67,9 +67,9 @@ public enum BenchSetting {
     FAILOVER_KILLS("failover.kills", Kind.NUMBER, "2"),
     /** Rate of the load during which the leader is killed, in commands per second. */
     FAILOVER_RATE("failover.rate", Kind.COUNT, "1000"),
-    /** Length of the load before the kill. */
+    /** How long the load runs before the leader is killed. */
     FAILOVER_BEFORE_SECONDS("failover.before.seconds", Kind.SECONDS, "2"),
-    /** Length of the load after the kill. */
+    /** How long the load continues after the leader is killed. */
     FAILOVER_AFTER_SECONDS("failover.after.seconds", Kind.SECONDS, "5"),
     /** Regular expression that selects JMH benchmarks by name; empty for none. */
     JMH_INCLUDE(

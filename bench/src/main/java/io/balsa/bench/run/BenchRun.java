@@ -70,7 +70,7 @@ public final class BenchRun {
     private final List<FailoverRecord> failovers = new ArrayList<>();
     private final List<MicroRecord> benchmarks = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
-    /** The problems that are faults of the measured build. */
+    /** The problems that the measured build caused. */
     private final List<String> regressions = new ArrayList<>();
 
     private LatencySummary hiccup = LatencySummary.of(LatencyHistogram.create());

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results of a load, before they are compared with the limit, which is the time that the hardware alone needs for a commit.
+ * The results of one load level. They are not yet compared with the time that the hardware alone needs for a commit.
  *
  * @param startSeconds start of the measured part, counted from the start of the run
  * @param hiccups how late sleeping threads of this JVM woke up in the measured part
@@ -82,8 +82,8 @@ public record MeasuredLoad(
                 limitNs == null ? null : response.p50Ns() / (double) limitNs,
                 limitNs == null ? null : response.p99Ns() / (double) limitNs,
                 disturbance.map(Disturbance::refusedShare).orElse(null),
-                // limitNs is null if the nodes may have run on another machine. The share of processor time that other
-                // programs used is then unknown.
+                // A null limitNs means that the nodes may have run on another machine. The share of processor time that
+                // other programs used is then unknown.
                 limitNs == null
                         ? null
                         : disturbance.map(Disturbance::othersShare).orElse(null),

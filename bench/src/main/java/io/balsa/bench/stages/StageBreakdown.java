@@ -15,8 +15,8 @@ import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 
 /**
- * Splits the time of commands into stages. The split is computed for all commands of a measured window, and for groups of commands with a
- * similar total time.
+ * Splits the latency of commands into processing stages. The split is computed for all commands of a measured window, and for groups of
+ * commands with a similar total time.
  *
  * <p>A group reports mean times, because the means of the stages add up to the mean of the total. Percentiles do not add up in this way.
  * The groups show how the slowest commands differ from the rest.
@@ -27,7 +27,7 @@ public final class StageBreakdown {
     /** Smallest number of commands for a breakdown. With fewer commands, the group of the slowest 1% would be empty. */
     public static final int LEAST_SAMPLES = 100;
 
-    /** The percentiles of the total time at which each group starts and ends. */
+    /** The groups of commands. Each group is a range of percentiles of the commands' total time. */
     private static final List<List<Double>> GROUPS = List.of(
             StageRecord.ALL,
             StageRecord.TYPICAL,
@@ -86,7 +86,7 @@ public final class StageBreakdown {
     }
 
     /**
-     * Returns the record.
+     * Converts this breakdown into a record for the run's results.
      *
      * @param hlog file of the raw latencies, relative to the run's directory
      */

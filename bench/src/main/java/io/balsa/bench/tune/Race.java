@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Race {
     private static final double CONFIDENCE = 0.8;
 
-    /** A failed trial gets the highest cost of its round, plus this penalty. */
+    /** A failed trial gets the highest cost of its round, plus this penalty. Costs are logarithms, so this doubles the cost. */
     private static final double FAILED = Math.log(2);
 
     private final String base;
@@ -64,7 +64,7 @@ final class Race {
         challengers.forEach(name -> runners.put(name, new Runner()));
     }
 
-    /** Returns the number of rounds after which a candidate may drop out. */
+    /** Returns the minimum number of rounds before a candidate may drop out. */
     static int fewestRounds() {
         return SignedRank.fewestPairs(CONFIDENCE);
     }

@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
  * them. With fewer cores, the spinning threads of three nodes would block each other.
  *
  * <p>{@code threading.mode} also decides how a node syncs: on a separate thread, or within the duty cycle, which then waits for the disk.
- * How the log writes to the device is not a setting, because the log implements only the fastest method. {@link io.balsa.log} explains the
+ * There is no setting for the log's write method, because the log implements only the fastest one. {@link io.balsa.log} explains the
  * choice, and {@code WriteWayBenchmark} measures the alternatives on this machine.
  */
 public final class SearchSpace {
-    /** Number of busy threads: the duty cycle and the sync thread of each node, and two threads of the load. */
+    /** Cores needed if every busy thread spins: two per node (duty cycle and sync thread), and two for the load generator. */
     private static final int CORES_TO_SPIN = 2 * ProcessCluster.SIZE + 2;
 
     private static final String COLLECTOR = "-XX:[+-]Use\\w+GC";
@@ -80,7 +80,7 @@ public final class SearchSpace {
         return List.copyOf(factors);
     }
 
-    /** Returns the number of factors. */
+    /** Returns the number of factors. A factor is a setting that the search can change. */
     public int size() {
         return factors.size();
     }

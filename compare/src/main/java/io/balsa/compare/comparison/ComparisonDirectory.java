@@ -98,7 +98,7 @@ public final class ComparisonDirectory {
         return others;
     }
 
-    /** Saves the digests of the builds. A later comparison of the same builds can then continue this one. */
+    /** Saves the digests of the builds. A later run with the same builds can then continue this comparison. */
     public void writeBuilds(final String builds) throws IOException {
         Files.writeString(path.resolve(BUILDS), builds);
     }

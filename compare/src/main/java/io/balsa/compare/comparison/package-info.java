@@ -14,8 +14,8 @@
  * <p>If a fork fails, the other forks are still judged. If they show a regression, the comparison reports it. Otherwise the comparison is
  * invalid.
  *
- * <p>A baseline keeps its build. That build runs again, in turns with the new build, as in a comparison of two branches. The baseline's saved
- * forks are used only if the build no longer exists.
+ * <p>A baseline is saved together with its build. That build runs again, in turns with the new build, as in a comparison of two branches.
+ * The baseline's saved forks are used only if the build no longer exists.
  */
 @NullMarked
 package io.balsa.compare.comparison;

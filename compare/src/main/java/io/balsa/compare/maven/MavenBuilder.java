@@ -65,7 +65,8 @@ final class MavenBuilder {
     }
 
     /**
-     * Returns the build of a commit. Compiles the commit only if it has no kept build with the same profiles, properties and modules.
+     * Returns the build of a commit. Compiles the commit only if there is no saved build of it with the same profiles, properties and
+     * modules.
      *
      * @param revision a branch, tag or commit
      */

@@ -23,12 +23,12 @@ public enum Metric implements Quantity {
         }
     };
 
-    /** Minimum ratio of processor time to wall time for code that never waits. The ratio is taken from the least disturbed forks. */
+    /** Minimum ratio of processor time to wall time for code that never waits. It is checked against the forks' 75th percentile. */
     private static final double LEAST_SHARE = 0.9;
 
     /**
-     * Maximum ratio of processor time to wall time at which processor time is used. Above this ratio, other threads do part of the work.
-     * Then only the wall time shows how long the code waits for them.
+     * Forks are compared by processor time only up to this ratio of processor time to wall time. Above this ratio, other threads do part of
+     * the work. Then only the wall time shows how long the code waits for them.
      */
     private static final double LARGEST_SHARE = 1.25;
 

@@ -15,7 +15,7 @@ public final class NoiseHistory {
     /** An empty history. */
     public static final NoiseHistory NONE = new NoiseHistory(List.of(), List.of());
 
-    /** Number of forks in one part of a recording. A baseline has the same number of forks. */
+    /** A recording is split into parts of this many forks. This equals the default number of forks in a baseline. */
     private static final int PIECE = 15;
 
     private final List<List<ForkRecord>> recordings;
@@ -30,7 +30,7 @@ public final class NoiseHistory {
      * Creates the history from recordings.
      *
      * @param recordings recordings from different times
-     * @param arm arm whose forks are used
+     * @param arm name of the arm (one of the compared builds) whose forks are used
      */
     public static NoiseHistory of(final List<List<ForkRecord>> recordings, final String arm) {
         return new NoiseHistory(
@@ -47,7 +47,10 @@ public final class NoiseHistory {
         return new NoiseHistory(recordings, known);
     }
 
-    /** Returns the usual difference between sessions of identical code. If too little is known about the benchmark, this is a guess. */
+    /**
+     * Returns how much the results of identical code vary between measuring sessions. The value is a guess if the benchmark has too few
+     * recordings.
+     */
     public SessionSpread spread(final String key, final Quantity quantity) {
         return SessionSpread.of(
                 recordings.stream()

@@ -19,7 +19,7 @@ public final class RankSum {
 
     private RankSum() {}
 
-    /** Returns whether there are enough values for an interval with this confidence. */
+    /** Returns whether there are enough values to compute a confidence interval at the given level. */
     public static boolean enough(final int sizeA, final int sizeB, final double confidence) {
         double combinations = 1;
         for (int i = 1; i <= sizeA; i++) {
@@ -74,8 +74,8 @@ public final class RankSum {
     }
 
     /**
-     * Returns the index of the interval's lower end, by the normal approximation. The index is reduced by one, so that the interval is not too
-     * narrow.
+     * Returns the index of the interval's lower end in the sorted differences, by the normal approximation. The index is reduced by one, so
+     * that the interval is not too narrow.
      */
     private static int normalRank(final int sizeA, final int sizeB, final double confidence) {
         final double products = (double) sizeA * sizeB;

@@ -16,8 +16,8 @@ final class SharedSpeed {
 
     /**
      * Returns whether the times of the forks form a fast group and a slow group because the machine ran at two speeds. If the cause were
-     * inside each fork, the two forks of a pair would often be in different groups. This method counts those mixed pairs. If their number
-     * is less than half of the number expected by chance, the machine is the cause.
+     * inside each fork, the two forks of a pair would often be in different groups. This method counts those mixed pairs. The machine is
+     * the cause if there are fewer than half as many mixed pairs as chance would give.
      */
     static boolean madeGroups(final ForkPairs pairs, final Metric metric) {
         final double[] ratios = pairs.logRatios(metric);

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param key name of the benchmark, with its parameters
  * @param outcome the verdict
  * @param metric the metric by which the benchmark was judged
- * @param estimate the effect of B against A by that metric; {@code null} if there were too few forks
- * @param twin the effect by the other metric, for comparison; {@code null} if not measured
- * @param band the margin
+ * @param estimate the difference between the builds B and A in that metric; {@code null} if there were too few forks
+ * @param twin the difference in the other metric (wall time or processor time); {@code null} if not measured
+ * @param band the margin, which is the slowdown that the user accepts
  * @param morePairs estimated number of additional forks of each arm that would decide an inconclusive verdict. It is null for other verdicts, or
  *     if too many forks would be needed
  * @param reasons the reasons in words, the decisive one first
@@ -32,14 +32,14 @@ public record Verdict(
         return new Verdict(key, other, metric, estimate, twin, band, null, joined(List.of(reason), reasons));
     }
 
-    /** Returns this verdict if there are no defects, and otherwise a copy with the outcome UNSTABLE. */
+    /** Returns a copy with the outcome UNSTABLE if the measurement has defects. Otherwise returns this verdict. */
     Verdict doubted(final List<String> defects) {
         return defects.isEmpty()
                 ? this
                 : new Verdict(key, Outcome.UNSTABLE, metric, estimate, twin, band, null, joined(defects, reasons));
     }
 
-    /** Returns a copy that has {@code more} as its {@code morePairs}. The remarks are appended to its reasons. */
+    /** Returns a copy with {@code morePairs} set to {@code more}, and with the remarks appended to the reasons. */
     Verdict with(final @Nullable Integer more, final List<String> remarks) {
         return new Verdict(key, outcome, metric, estimate, twin, band, more, joined(reasons, remarks));
     }

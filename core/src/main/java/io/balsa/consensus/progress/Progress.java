@@ -10,8 +10,8 @@ package io.balsa.consensus.progress;
  * <p>In {@link ProgressState#PROBE}, at most one append is unacknowledged. In {@link ProgressState#REPLICATE}, the configured limits apply.
  * In {@link ProgressState#SNAPSHOT}, the leader sends no appends.
  *
- * <p>There is no queue of messages. At each drain, the core computes the next message from {@code nextIndex}. Only two cases need a flag:
- * an append must be sent although there are no new entries, or a heartbeat must be sent.
+ * <p>There is no queue of messages. At each drain, the core computes the next message from {@code nextIndex}. Only two messages cannot be
+ * computed this way, and each has a flag: an append without new entries, and a heartbeat.
  *
  * <p>Threading: the owner of the core. Source: paper, section 5.3. The three states implement the pipelining of section 10.2 in the
  * dissertation.
@@ -82,8 +82,8 @@ public final class Progress {
 
     /**
      * Returns the highest index that the member has ever acknowledged to this leader. It is above {@link #matchIndex} if the member has
-     * lost entries and does not have them again yet. Heartbeats contain this index or the commit index, whichever is lower. So the member
-     * learns about its loss.
+     * lost entries and does not have them again yet. Heartbeats contain this index or the commit index, whichever is lower. If the member's
+     * log is shorter than that, the member knows that it has lost entries.
      */
     public long acknowledgedIndex() {
         return acknowledgedIndex;
@@ -132,7 +132,7 @@ public final class Progress {
         return active;
     }
 
-    /** Starts a new period in which the member must send a message. */
+    /** Starts a new check period. The member counts as active only if it sends a message in this period. */
     public void beginActivityCheck() {
         active = false;
     }
@@ -143,7 +143,7 @@ public final class Progress {
         receiving = false;
     }
 
-    /** Records that the member is still receiving a long message. The flag stays set until the member's next answer. */
+    /** Records that the member is still receiving a long message. This holds until the member's next answer. */
     public void onReceiving() {
         receiving = true;
     }
@@ -176,8 +176,8 @@ public final class Progress {
 
     /**
      * Returns whether an append is needed only to send the new commit index. Such an append may be lost without harm, because every later
-     * append also contains the commit index. Returns false in states other than {@link ProgressState#REPLICATE}, because the leader will
-     * then send an append anyway.
+     * append also contains the commit index. Returns false outside {@link ProgressState#REPLICATE}: in the other states, the leader will
+     * send an append anyway.
      */
     private boolean canBumpCommit(final long commitIndex) {
         return state == ProgressState.REPLICATE && commitIndex > sentCommitIndex && sentCommitIndex < nextIndex - 1;
@@ -243,7 +243,7 @@ public final class Progress {
     /**
      * Handles a rejected append: the member does not have the entry that precedes the append's entries.
      *
-     * @param rejectedPrevIndex index of that entry. With 0, the answer rejects nothing, because each log matches before its first entry
+     * @param rejectedPrevIndex index of that entry. The value 0 rejects nothing, because all logs match at index 0
      * @param highestMatchIndex highest index at which the logs might match
      * @return false if the answer is outdated and has no effect
      */
@@ -303,7 +303,7 @@ public final class Progress {
 
     /**
      * Returns whether a snapshot should be offered now. The member must be active. After a failed snapshot, the leader first waits for the
-     * answer to the next heartbeat. Otherwise a member that cannot store the snapshot would get offers without a pause.
+     * answer to the next heartbeat. Otherwise a member that cannot store the snapshot would get one offer after another.
      *
      * @param baseIndex last index that the leader's log no longer contains
      */
@@ -316,13 +316,13 @@ public final class Progress {
 
     /**
      * Returns whether the member is receiving a snapshot, which may take long. The result is false if the member rejected the previous
-     * snapshot. The member will probably reject this snapshot, too.
+     * snapshot, because it will probably reject the current one, too.
      */
     public boolean isLoading() {
         return state == ProgressState.SNAPSHOT && !snapshotRefused;
     }
 
-    /** Returns the minimum index of a useful snapshot, 0 for any. */
+    /** Returns the index that a snapshot for this member must include, or 0 if any snapshot is enough. */
     public long minSnapshotIndex() {
         return Math.max(requestedSnapshotIndex, 0);
     }

@@ -8,9 +8,9 @@ import io.balsa.consensus.membership.Membership;
  *
  * <p>Voters without a zone do not count. Witnesses do not count either, because they store no payloads. A joint membership has two halves,
  * the old and the new voters. The voters of a half may be in fewer than two zones. The condition could then never be met, so it is not
- * checked for that half. The exception is a membership that {@linkplain Membership#needsTwoZones needs two zones}: the leader then commits
- * nothing. So with such a membership, each entry that is committed under this rule is in two zones, even if the leader does not know the
- * zones of disconnected members.
+ * checked for that half. But if the membership {@linkplain Membership#needsTwoZones needs two zones}, the leader commits nothing in that
+ * case. Such a membership thus guarantees two zones for each entry that this rule commits, even if the leader does not know the zones of
+ * disconnected members.
  *
  * <p>Threading: stateless. Ownership: arrays are borrowed for the call.
  */
@@ -18,7 +18,7 @@ public final class ZoneQuorum {
     private ZoneQuorum() {}
 
     /**
-     * Returns the highest index that is stored in two zones, or {@link Long#MAX_VALUE} if the condition is not checked.
+     * Returns the highest index that is stored in two zones, or {@link Long#MAX_VALUE} if the zone rule does not apply.
      *
      * @param matchBySlot for each slot, the highest index known to be in the log of that member
      * @param zoneBySlot for each slot, the zone of that member, 0 for none

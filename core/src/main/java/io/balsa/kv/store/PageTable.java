@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Threading: one thread at a time. Only the {@link PageArena} changes the table of the tree. The table of a snapshot never changes.
  */
 final class PageTable {
-    /** The element for {@link PageArena#NO_PAGE} is an empty buffer, so that any access to it is out of bounds. */
+    /** The pages by id. The element for {@link PageArena#NO_PAGE} is an empty buffer, so that any access to it is out of bounds. */
     private UnsafeBuffer[] pages;
 
     PageTable() {

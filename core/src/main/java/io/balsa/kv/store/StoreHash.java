@@ -9,8 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Computes a hash of a store's contents. The hash does not depend on how the contents are distributed over pages.
  *
  * <p>The hash covers the entries in key order. For each entry, it covers key length, key, version, value length and value, in words of
- * eight bytes. Revisions and history are included only if the store has any. So a store without them has the same hash as in Balsa's first
- * releases.
+ * eight bytes. Revisions and history are included only if the store has them. So a store without revisions and history has the same hash as
+ * in Balsa's first releases.
  *
  * <p>Threading: the tree's thread, which is blocked until the whole store is read.
  */
@@ -46,8 +46,8 @@ public final class StoreHash {
     }
 
     /**
-     * Adds a change to the hash. The bytes of the value that the change replaced are not hashed. They were part of the store's hash while
-     * that value was still current.
+     * Adds a change to the hash. The previous value is not hashed, because the store's hash already covered it while it was the current
+     * value.
      */
     private void addChange(final DirectBuffer page, final int offset) {
         addWord(ChangeLayout.revision(page, offset));

@@ -91,8 +91,8 @@ final class ClusterTls {
     }
 
     /**
-     * Prepares this process for requests to the cluster of a node. The process uses the node's certificate, unless the environment names
-     * other TLS settings.
+     * Prepares this process for requests to the cluster that a node belongs to. The process uses the node's certificate, unless the
+     * environment names other TLS settings.
      */
     static void useForJoined(final TlsConfig ofNode) {
         final String file = System.getenv(VARIABLE);

@@ -67,7 +67,7 @@ public final class SettingsFile {
                 .toList();
     }
 
-    /** Returns the text of a file. Parts in another encoding are not {@link #isReadable readable}. */
+    /** Returns the text of a file. Use {@link #isReadable} to detect parts that are in another encoding. */
     public static String text(final Path file) throws IOException {
         final byte[] bytes = Files.readAllBytes(file);
         final int first = bytes.length < 2 ? 0 : ((bytes[0] & 0xFF) << 8) | (bytes[1] & 0xFF);

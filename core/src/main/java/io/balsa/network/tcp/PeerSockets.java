@@ -45,7 +45,7 @@ final class PeerSockets {
         try {
             return channel.connect(address);
         } catch (final IllegalArgumentException e) {
-            // This happens, for example, with an IPv6 address if the JVM does not support IPv6.
+            // The address type is unsupported, for example IPv6 in a JVM without IPv6.
             throw new IOException(
                     "this process cannot use this type of address: "
                             + e.getClass().getSimpleName(),

@@ -61,8 +61,8 @@ final class SendScheduler implements Runnable {
     }
 
     /**
-     * Schedules the sending, so that it runs after the tasks that are already queued on the thread. The frames of these tasks then share
-     * one write.
+     * Schedules the sending, so that it runs after the tasks that are already queued on the thread. The frames that these tasks produce are
+     * then sent in one write.
      */
     void schedule() {
         if (!isScheduled) {

@@ -32,8 +32,8 @@ public final class AeronSystem implements PeerSystem {
     public AeronSystem() {}
 
     /**
-     * Returns an idle strategy that soon starts to sleep for short periods. On a machine with few cores, threads that spin or yield take
-     * processor time from each other.
+     * Returns an idle strategy that switches to short sleeps early. On a machine with few cores, threads that spin or yield take processor
+     * time from each other.
      */
     static IdleStrategy idle() {
         return new BackoffIdleStrategy(0, YIELDS, LEAST_PARK_NS, MOST_PARK_NS);
