@@ -15,9 +15,7 @@ module io.balsa.core {
     // Only the command-line tools use the next two modules, so an application does not need them.
     requires static info.picocli;
     requires static com.fasterxml.jackson.databind;
-
-    opens io.balsa.kv.tools to
-            info.picocli;
+    opens io.balsa.kv.tools to info.picocli;
 
     // A service, its nodes and its clients
     exports io.balsa.statemachine;
@@ -32,7 +30,6 @@ module io.balsa.core {
     // The key-value store
     exports io.balsa.kv;
     exports io.balsa.kv.history;
-
     uses io.balsa.kv.KvGateway;
 
     // The algorithm alone
