@@ -230,7 +230,7 @@ final class Follower {
     /** Handles the current leader's confirmation of all reads up to the given id. */
     void onReadConfirmed(final long readId, final long index) {
         if (reads.onLeaderConfirmed(readId, index)) {
-            lostEntries.onReadConfirmed(readId, index);
+            lostEntries.onReadConfirmed(readId, index, reportedCommitIndex);
         }
     }
 

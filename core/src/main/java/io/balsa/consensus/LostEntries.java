@@ -28,6 +28,10 @@ package io.balsa.consensus;
  * 1. The leader may have counted this node's acknowledgements when it committed those entries. Fetching only the entries that are known to
  * be lost is not sufficient, because the node may have acknowledged more.
  *
+ * <p>Step 2 does not wait for the reported index of the loss, because the log of an idle cluster may never reach it. The lost entries may
+ * have been uncommitted, or they may belong to another start of the cluster. There is one exception: an index that was stored before this
+ * node started counts until the term of that start ends. The leader of that term may still receive an old acknowledgement.
+ *
  * <p>A node cannot detect such a loss by itself. After a repair, the caller reports the loss with {@link RecoveredState#votingFrom}.
  * In the other cases, a leader or another member reports how much of the log this node once had.
  *
@@ -42,6 +46,11 @@ package io.balsa.consensus;
 final class LostEntries {
     private final RaftState state;
     private final ReadIndexQueue reads;
+
+    /** Index of the loss that was stored when this node started, 0 for none. */
+    private final long storedIndex;
+
+    private final long termAtStart;
 
     /** Minimum index that must be committed and durable here before this node may vote, 0 if it has lost nothing. */
     private long voteFromIndex;
@@ -60,6 +69,8 @@ final class LostEntries {
         this.state = state;
         this.reads = reads;
         this.voteFromIndex = voteFromIndex;
+        storedIndex = voteFromIndex;
+        termAtStart = state.term();
     }
 
     /** Returns whether this node may answer its leader. The result is false only during step 1 of the recovery. */
@@ -71,7 +82,12 @@ final class LostEntries {
     boolean mayVote() {
         final long index = Math.min(state.commitIndex(), state.persistedIndex());
         return voteFromIndex == 0
-                || (isLeaderConfirmed && index >= voteFromIndex && state.terms().matches(index, state.term()));
+                || (isLeaderConfirmed && index >= neededIndex() && state.terms().matches(index, state.term()));
+    }
+
+    private long neededIndex() {
+        final boolean countsStored = state.term() == termAtStart || storedIndex == RecoveredState.NEVER;
+        return countsStored ? Math.max(voteFromIndex, storedIndex) : voteFromIndex;
     }
 
     /**
@@ -118,11 +134,13 @@ final class LostEntries {
      * pending, the leader can confirm the requests of other recovering nodes without an answer from this node.
      *
      * @param index highest index that the leader may have committed by counting earlier acknowledgements from this node
+     * @param leaderCommitIndex highest commit index that the leader has reported in other messages
      */
-    void onReadConfirmed(final long readId, final long index) {
+    void onReadConfirmed(final long readId, final long index, final long leaderCommitIndex) {
         if (readId == requestId) {
             isLeaderConfirmed = true;
-            voteFromIndex = Math.max(voteFromIndex, index);
+            // Keep at least 1, because 0 would end the recovery.
+            voteFromIndex = Math.max(Math.min(voteFromIndex, leaderCommitIndex), Math.max(index, 1));
         }
     }
 

@@ -181,8 +181,8 @@ final class PeerReports implements IndexReportHandler {
 
     /**
      * Stores the index that the peer has reported. Call this only if the peer has the same log as this node. Otherwise, the index belongs
-     * to another log. If the peer later restarted with an empty disk, this node would send that index back to it. The peer would then not
-     * vote until its new log reaches that index.
+     * to another log. If the peer later restarted with an empty disk, this node would send that index back to it. The peer would then
+     * wait for entries that this log may never have.
      */
     private static void remember(final Peer peer) {
         if (peer.heardIndex > peer.held.get()) {

@@ -90,6 +90,31 @@ class NodeBeginningTest {
         }
     }
 
+    /** Node 2 still has the old log, and tells the emptied node 1 how long that log was. The new log is shorter. */
+    @Test
+    void shouldVoteWhenTheNodesWithTheOldLogAreEmptiedOneByOne() {
+        try (LocalCluster cluster = new LocalCluster(directory, 5, ThreadingMode.INVOKER, config -> settings(config)
+                .set(NodeSetting.SEGMENT_BYTES, 1 << 20))) {
+            writeAll(cluster, MORE);
+            List.of(1, 2, 3, 4, 5).forEach(cluster::stop);
+            List.of(3, 4, 5).forEach(this::empty);
+            List.of(3, 4, 5).forEach(cluster::start);
+            writeAll(cluster, FEW);
+            cluster.start(2);
+
+            empty(1);
+            cluster.start(1);
+            run(cluster, () -> !cluster.node(1).parts().raft().status().mayVote());
+            cluster.stop(2);
+            empty(2);
+            cluster.start(2);
+
+            run(cluster, () -> cluster.node(1).parts().raft().status().mayVote());
+            assertThat(cluster.node(1).status().lastIndex()).isBetween((long) FEW, (long) MORE);
+            assertThat(originOf(cluster, 1)).isEqualTo(originOf(cluster, 3));
+        }
+    }
+
     /** The others once had these entries, and do not vote for a node without them. */
     @Test
     void shouldAdviseAgainstEmptyingAMajorityForTheDataOfTheSurvivor() {
