@@ -127,7 +127,7 @@ final class DiskStories {
 
     /**
      * Node 1 has the long log of an earlier start of the cluster, and reports it to the new node 5. The operator then empties node 1. It must
-     * vote in the new cluster, although that log is shorter.
+     * vote in the new cluster, although that log is shorter. It has lost no entry of the new log, so it need not wait for the stopped node 3.
      */
     static void survivorIsEmptied(final StoryCluster cluster) {
         cluster.start(1, 2, 3);
@@ -143,13 +143,13 @@ final class DiskStories {
         agree(cluster, 2, 3, 4, 5);
         connectAll(cluster);
 
-        cluster.node(1).stop();
+        stop(cluster, List.of(1, 3));
         cluster.pass(TIMEOUT_MS);
         start(cluster, Map.of(1, new SimDisk()));
         cluster.pass(TIMEOUT_MS);
-        agree(cluster, 2, ALL);
+        agree(cluster, 2, 1, 4, 5);
 
-        stop(cluster, List.of(2, 3));
+        stop(cluster, List.of(2));
         agree(cluster, 4, 1, 5);
     }
 
