@@ -28,8 +28,8 @@ final class WantedBenchmarks {
     }
 
     /**
-     * Returns the names of all matching benchmarks, each with its parameters. If this suite has no benchmark with a given full name, the
-     * result still contains the name, because another commit may have that benchmark.
+     * Returns the names of all matching benchmarks, each with its parameters. A full name is returned even if this suite has no such
+     * benchmark, because another commit may have it.
      */
     List<String> find(final List<String> wanted) {
         final List<String> found = new ArrayList<>();

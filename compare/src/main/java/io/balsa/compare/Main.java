@@ -162,7 +162,7 @@ public final class Main implements Callable<Integer> {
         }
     }
 
-    /** Returns whether the encoding of the locale can represent all characters of a folder's name. */
+    /** Returns whether the locale's encoding can represent all characters in a folder name. */
     private static boolean isPath(final String name) {
         try {
             return Path.of(name).isAbsolute();

@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * closes only the state machine.
  *
  * <p>Errors: an exception while an entry is applied is wrapped in an {@link ApplyException} that names the entry. Each later
- * {@link #doWork} throws it again, so no entry is ever skipped. But most exceptions of the state machine are only reported to the client,
- * see {@link MachineCalls}. Exceptions about a damaged log are not wrapped.
+ * {@link #doWork} throws it again, so no entry is ever skipped. Most exceptions of the state machine do not stop the agent, and are only
+ * reported to the client, see {@link MachineCalls}. Exceptions about a damaged log are not wrapped.
  */
 public final class ApplyAgent implements Agent {
     private final LogCursor cursor;
@@ -76,8 +76,8 @@ public final class ApplyAgent implements Agent {
      * @param memberships receives each membership entry when it is applied
      * @param gatewayId id of this node's gateway, which identifies the sessions that were opened through this node
      * @param batchLimit maximum number of entries, and of queries, per {@link #doWork}, at least 1
-     * @param maxResponseLength maximum length of a response to a query in bytes, at least 1. It also applies to responses to commands, as
-     *     long as the log contains no limit
+     * @param maxResponseLength maximum length of a response to a query in bytes, at least 1. This limit also applies to responses to
+     *     commands, until the log sets a limit for them
      */
     public ApplyAgent(
             final LogCursor cursor,
@@ -277,8 +277,8 @@ public final class ApplyAgent implements Agent {
     }
 
     /**
-     * Pauses the agent until another thread has called {@link #restore}, which may take a long time. Until then,
-     * {@link #doWork} does nothing, and queries and replies wait.
+     * Pauses the agent until another thread has finished {@link #restore}, which may take a long time. Until then, {@link #doWork} does
+     * nothing, and queries and replies wait.
      *
      * <p>Threading: the thread that runs the agent, between calls of {@link #doWork}.
      */

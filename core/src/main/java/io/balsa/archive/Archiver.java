@@ -106,7 +106,7 @@ public final class Archiver implements AutoCloseable {
         nextCopyNs = clock.nanoTime() + INTERVAL_NS;
     }
 
-    /** Copies the newest snapshot if the archive would have a gap, or has too many bytes of entries after its last snapshot. */
+    /** Copies the newest snapshot if the log lacks the archive's next entry, or if too many bytes follow the last archived snapshot. */
     private void copySnapshot(final OpenArchive archive) throws IOException {
         final ArchiveFolder folder = archive.folder();
         final SnapshotFile snapshot = node.newestSnapshot();
@@ -145,8 +145,7 @@ public final class Archiver implements AutoCloseable {
         } catch (final CancellationException e) {
             return false;
         } catch (final IOException | StorageException e) {
-            // The error does not count as a failure if the node has replaced the snapshot with a newer one in the
-            // meantime.
+            // Report the error only if this snapshot is still the newest. The node may have deleted an older one.
             if (snapshot.equals(node.newestSnapshot())) {
                 snapshotFailure = describe(e);
                 nextSnapshotNs = clock.nanoTime() + SNAPSHOT_RETRY_NS;
@@ -155,7 +154,7 @@ public final class Archiver implements AutoCloseable {
         }
     }
 
-    /** Called between the chunks of a snapshot copy. Copies new entries, so that a long snapshot does not delay these entries. */
+    /** Called between the chunks of a snapshot copy. Copies new entries, so that they do not wait until a large snapshot is copied. */
     private void betweenChunks(final OpenArchive archive) {
         if (isCancelled) {
             throw new CancellationException();

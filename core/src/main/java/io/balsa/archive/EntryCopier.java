@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class EntryCopier implements AutoCloseable {
     /** Maximum number of bytes per sync. Longer syncs would delay the syncs of the log on the same disk. */
     private static final long MOST_SYNC_BYTES = 4 << 20;
-    /** The file's head stores the time up to which the archive is complete. Without new entries, that time is updated at this interval. */
+    /**
+     * The file's head stores the time up to which the archive is complete. If no new entries arrive, the head is updated at this interval.
+     */
     private static final long QUIET_MS = 500;
 
     private final Disk disk;
@@ -129,7 +131,7 @@ final class EntryCopier implements AutoCloseable {
         }
         if (lastIndex < copiedIndex) {
             // Files of the archive were deleted, so old entries are copied again. Reset currentMs, because the archive
-            // is no longer complete up to that time.
+            // no longer has all entries up to currentMs.
             currentMs = 0;
             committedMs = 0;
         }
@@ -142,7 +144,7 @@ final class EntryCopier implements AutoCloseable {
         return writer;
     }
 
-    /** Returns the file for the entries after an index. Creates the file if it does not exist. */
+    /** Returns the archive file that starts with the entry after {@code index}. Creates the file if it does not exist. */
     EntryFile beginAfter(final long index, final int seal) throws IOException {
         return folder.begin(
                 new EntryFileHead(node.owner(), index + 1, index, seal, EntryFileHead.LENGTH, node.timeMs(), 0));

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * Creates a backup from the data directories of nodes, without a running cluster. Use it to get the newest state after a majority of the nodes
- * is lost. After a mistake, you can also use it to get the state from before the mistake. This class combines the snapshots and logs of all
+ * is lost. You can also use it to get the state from before an operator's mistake. This class combines the snapshots and logs of all
  * directories, and applies the result to the state machine. The directories are not changed.
  *
  * <p>{@link NodeRestore} then creates the nodes of a new cluster from the backup.
@@ -80,14 +80,14 @@ public final class OfflineBackup {
         return nodes;
     }
 
-    /** Returns the index of the last entry that the directories can restore together, 0 for none. */
+    /** Returns the index of the last entry that can be restored from all data directories combined, 0 for none. */
     public long lastIndex() {
         return log.lastIndex();
     }
 
     /**
-     * Returns the term of the entry at {@link #lastIndex}. If a witness's last entry has a later term, some entries are missing. The
-     * missing entries may have been acknowledged.
+     * Returns the term of the entry at {@link #lastIndex}. If the last entry of a witness has a later term, the data directories lack some
+     * entries. The missing entries may have been acknowledged.
      */
     public long lastTerm() {
         return log.lastTerm();

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>Answers may arrive in any order. Memory is freed in order, starting with the oldest request. A request is "in doubt" if a node may
- * have executed it, or may still do so. A request may be sent several times, on different connections. A rejection applies only to the copy
- * on the current connection, so this copy is tracked separately.
+ * have executed it, or may still do so. A request may be sent several times, on different connections. A rejection says nothing about
+ * earlier connections, so the current connection is tracked separately.
  *
  * <p>Threading: one owner. Ownership: this object owns its memory.
  */
@@ -36,13 +36,13 @@ final class OutstandingRequests {
     private final long[] positions;
     private final int[] lengths;
     private final long[] deadlinesNs;
-    /** Whether a node may execute, or may have executed, the copy of the request that was sent on the current connection. */
+    /** For each request, whether the node on the current connection may have executed it or may still execute it. */
     private final boolean[] inDoubtHere;
-    /** Whether a node may execute, or may have executed, a copy of the request that was sent on an earlier connection. */
+    /** For each request, whether a node on an earlier connection may have executed it or may still execute it. */
     private final boolean[] inDoubtBefore;
 
     private final boolean[] answered;
-    /** The connection on which the request was sent; null if it is still to be sent. */
+    /** For each request, the connection on which it was sent; null if it is still to be sent. */
     private final @Nullable SendBuffer[] carriers;
 
     private long oldest;
@@ -123,8 +123,8 @@ final class OutstandingRequests {
     }
 
     /**
-     * Returns whether the next request to send is the oldest unanswered one. If so, all other requests are sent after
-     * it on this connection.
+     * Returns whether the next request to send is the oldest unanswered one. If so, all other requests are sent after it on this
+     * connection.
      */
     boolean isOldestNext() {
         return nextToSend == oldest && oldest < next;
@@ -248,8 +248,8 @@ final class OutstandingRequests {
 
     /** Marks every unanswered request of a lost connection, so that these requests are sent again in order. */
     void rewind(final SendBuffer lost) {
-        // Check all requests, not only those before nextToSend. If another connection was lost earlier, nextToSend was
-        // already reset to the oldest request.
+        // Check all requests, not only those before nextToSend. The loss of another connection may already have reset
+        // nextToSend to the oldest request.
         for (long sequence = oldest; sequence < next; sequence++) {
             final int slot = slot(sequence);
             if (carriers[slot] == lost) {
@@ -271,7 +271,7 @@ final class OutstandingRequests {
         return inDoubtHere[slot(sequence)] || inDoubtBefore[slot(sequence)];
     }
 
-    /** Records that the node rejected the copy sent on the current connection. */
+    /** Records that the node on the current connection has rejected the request. */
     void onRefused(final long sequence) {
         inDoubtHere[slot(sequence)] = false;
     }

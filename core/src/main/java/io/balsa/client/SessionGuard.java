@@ -42,8 +42,8 @@ public interface SessionGuard {
     String ownerFor(String user);
 
     /**
-     * Returns whether a session with an owner can be opened now. Returns false while the node does not know yet whether
-     * sessions will have owners; the request must then wait.
+     * Returns whether a session that belongs to a user (its owner) can be opened now. Returns false while the node does not know yet
+     * whether sessions will have owners; the request must then wait.
      */
     boolean canOpenOwned();
 

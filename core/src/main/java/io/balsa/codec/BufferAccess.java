@@ -13,8 +13,8 @@ public final class BufferAccess {
     private BufferAccess() {}
 
     /**
-     * Creates a buffer as a test. Nodes and clients call this method while they are created. If the flag is missing, the user then gets
-     * a message that names the flag. Otherwise the error would only name internal classes of the JDK.
+     * Checks that the JVM has the {@code --add-opens} flag, by creating a buffer. Nodes and clients call this method when they are created,
+     * so that the user gets a message that names the missing flag. Otherwise the error would only name internal classes of the JDK.
      *
      * @throws IllegalStateException if the JVM was started without the flag; the message names it
      */

@@ -33,7 +33,7 @@ final class Roles {
     private final Voter voter;
     private final boolean everHeard;
     private long heardAtTick;
-    /** Tick at which this node last answered a part of a long message that was still arriving. */
+    /** Tick at which this node last sent an answer while a long message was still arriving. */
     private long partAnsweredAtTick;
     /** Upper bound for the term of the node that sent the newest vote message. */
     private long tellerTerm;
@@ -94,7 +94,7 @@ final class Roles {
 
     /**
      * Returns whether this node can become a candidate. It must be a voter, must not be a witness, and must not have lost entries. It must
-     * also have no pending snapshot or membership change, because either could remove it from the voters.
+     * also have no pending snapshot or membership change, because either could remove this node from the voters.
      */
     boolean isPromotable() {
         final Membership membership = tracker.membership();
@@ -112,7 +112,7 @@ final class Roles {
     }
 
     /**
-     * Returns whether a lease that this node has confirmed may still be valid (dissertation, 6.4.1). The time is counted from the last
+     * Returns whether a lease that this node has confirmed may still be valid (dissertation, 6.4.1). The lease is counted from the last
      * message from a leader, even if this node has a newer term by now. The old leader may not know the newer term yet, and may still
      * answer reads. A node that has just started may have confirmed a lease before it stopped.
      */
@@ -156,15 +156,15 @@ final class Roles {
 
     private void tickFollower() {
         follower.tick();
-        // Wait while a vote is being written to disk. A new term would cancel the vote and need another slow sync, so
-        // there would never be a leader.
+        // Wait while a vote is being written to disk. A new term would cancel the vote and need another sync. With slow
+        // disks, this could repeat forever.
         if (timer.hasTimedOut() && !isVoteUnderWay()) {
             if (isPromotable()) {
                 campaign(state.config().preVote(), false);
             } else {
                 timer.restart();
-                // Forget the leader, so that the waiting reads are rejected. This node may never hear of another
-                // leader.
+                // Forget the leader, so that the waiting reads are rejected. Otherwise they could wait forever for a
+                // new leader.
                 becomeFollower(state.term(), 0);
             }
         }
@@ -176,8 +176,8 @@ final class Roles {
     }
 
     /**
-     * Returns whether the vote of this node may still decide an election, because other voters may be waiting for their disks. A later term
-     * would cancel the vote, and the syncs of that term would be just as slow.
+     * Returns whether the vote of this node may still decide an election, because other voters may be waiting for their disks. Starting a
+     * new term would not help: it would cancel the vote, and the syncs in that term would be just as slow.
      */
     private boolean mayVoteDecide() {
         return isVoteUnderWay()
@@ -195,7 +195,7 @@ final class Roles {
             leader.onQuorumMoved();
         } else if (wasVoteUnderWay && !isVoteUnderWay()) {
             // The vote is durable only now, so restart the election timeout. Also extend it by twice the duration of
-            // this sync: the disks of other voters may be just as slow, and still busy when the vote request arrives.
+            // this sync. Another voter may be just as slow, and may have to finish another sync first.
             final long syncTicks =
                     Math.min(timer.elapsedTicks(), LONGEST_SYNC * state.config().electionTicks());
             timer.onHeard();
@@ -213,7 +213,7 @@ final class Roles {
             leader.stop();
         }
         // A higher term alone does not restart the election timeout (paper, figure 2, "Rules for Servers"). Otherwise a
-        // candidate with an old log could block all other elections: it cannot win, but it retries quickly.
+        // candidate with an old log could block all elections. It cannot win, but it retries quickly.
         if (state.role() != Role.FOLLOWER || leaderId != 0) {
             timer.restart();
         }
@@ -270,24 +270,24 @@ final class Roles {
     /**
      * Handles the term of a vote request. A higher term makes this node a follower, unless the node has recently heard from a leader.
      *
-     * @return false if the candidate gets no answer, or only learns about the current term
+     * @return false if the request must not be handled. The candidate then gets no answer, or only this node's current term
      */
     boolean hearCandidate(final int from, final long term, final boolean preVote, final boolean leadershipTransfer) {
-        // A pre-vote contains the term that its sender would start.
+        // A pre-vote request contains the term that its sender would start, so the sender's current term is one lower.
         tellerTerm = preVote ? term - 1 : term;
         if (term < state.term()) {
             if (preVote) {
                 voter.refusePreVote(from);
             } else {
                 // Reject the request (paper, figure 2, "RequestVote"). The answer tells the candidate the current term.
-                // Without the answer, the candidate might never reach that term.
+                // Without the answer, the candidate might stay in its old term forever.
                 replies.oweStaleTermReply(from);
             }
             return false;
         }
         // A node that hears from a leader does not vote, because a removed server could otherwise replace that leader
-        // (dissertation, 4.2.3). A node that has just restarted does not vote at all. It may have lost entries, and
-        // needs time to learn about the loss.
+        // (dissertation, 4.2.3). A node that has just restarted does not vote at all. That node may have lost entries,
+        // and needs time to learn about the loss.
         if (isStarting() || (!leadershipTransfer && (keepsLease() || (term > state.term() && isLeaderHeard())))) {
             return false;
         }
@@ -308,7 +308,7 @@ final class Roles {
     /** Handles an answer to a vote request. The answer is counted in the current election, or it reveals a higher term. */
     void onVoteReply(final int from, final long term, final boolean preVote, final boolean granted) {
         final boolean preVoteGranted = preVote && granted;
-        // A granted pre-vote has the request's term. Use that as the upper bound: the voter may have reached it by now.
+        // A granted pre-vote has the request's term. The voter may have reached that term, so it is an upper bound.
         tellerTerm = term;
         if (term > state.term() && !preVoteGranted) {
             becomeFollower(term, 0);
@@ -329,8 +329,8 @@ final class Roles {
     }
 
     /**
-     * Handles the commit index and its term in a vote request or vote reply. If this node has that entry too, all earlier entries are the
-     * same too. So the node commits them (paper, 5.3).
+     * Handles the commit index and its term in a vote request or vote reply. If this node has that entry, all earlier entries match as
+     * well. So the node commits them (paper, 5.3).
      *
      * <p>Without this rule, a group could be blocked. A leader that removes itself steps down after it has applied its removal. The only
      * remaining voter may not know yet that the removal is committed. That voter then needs the vote of the removed node. The removed node
@@ -466,7 +466,7 @@ final class Roles {
                     case FOLLOWER -> follower.drain(output);
                     case PRE_CANDIDATE -> candidate.drain(output);
                     // The term must be durable first. Otherwise, after a crash, this node could ask for votes in the
-                    // same term with a shorter log, and count a vote given for its earlier, longer log.
+                    // same term again, but with a shorter log. It could then count a vote for its longer log.
                     case CANDIDATE -> durable && candidate.drain(output);
                     case LEADER -> leader.drainMessages(output);
                 };
@@ -483,7 +483,7 @@ final class Roles {
         return true;
     }
 
-    /** Changes the role, and rejects the waiting reads. A follower keeps its reads if its leader stays the same. */
+    /** Changes the role, and rejects the waiting reads. Only a follower whose leader stays the same keeps its reads. */
     private void enter(final Role role, final int leaderId) {
         if (state.role() != role || state.leaderId() != leaderId || role != Role.FOLLOWER) {
             reads.refuseAll();

@@ -5,8 +5,7 @@ public enum SnapshotVerdict {
     /** The offer is from an older term. The node tells the sender the current term. */
     STALE,
     /**
-     * This node's log contains the last entry of the snapshot, and so all earlier ones. The node has raised its commit index to
-     * at least this entry.
+     * This node's log contains the last entry of the snapshot, and so all earlier entries. The commit index now includes that entry.
      */
     UNNEEDED,
     /** The caller must fetch the snapshot, store it durably, and then call {@link Raft#installSnapshot} or {@link Raft#abandonSnapshot}. */

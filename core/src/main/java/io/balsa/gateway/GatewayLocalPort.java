@@ -51,7 +51,7 @@ final class GatewayLocalPort implements LocalPort {
     @Override
     public @Nullable Link connect(final int sendBytes, final Runnable wakeClient) {
         // Remove connections that their clients have closed. Otherwise the queue could grow forever: after a fatal
-        // error, the node accepts no clients, but they keep trying until the application closes the node.
+        // error, the node accepts no clients, but the clients keep connecting until the application closes the node.
         arrived.removeIf(LocalLink::isAbandoned);
         final LocalLink link = LocalLink.create(sendBytes, config.maxResponseBytes(), wakeClient, this::signal);
         final LocalLink nodeSide = link.otherSide();
@@ -83,7 +83,7 @@ final class GatewayLocalPort implements LocalPort {
         return signalled;
     }
 
-    /** Returns whether there may be work, and resets the signal. */
+    /** Returns whether new work was signalled since the previous call. */
     boolean takeSignal() {
         if (Thread.currentThread() != nodeThread) {
             nodeThread = Thread.currentThread();

@@ -32,8 +32,8 @@ final class MemoryPipe {
     }
 
     /**
-     * Copies as many bytes as there is room for. If some bytes do not fit, {@link #takeWaitingWriter} reports this to
-     * the reader.
+     * Copies as many bytes as there is room for. If some bytes do not fit, the reader learns from {@link #takeWaitingWriter} that the
+     * writer waits.
      */
     int write(final ByteBuffer source) {
         int count = copyIn(source);
@@ -90,7 +90,7 @@ final class MemoryPipe {
         readerWaits = true;
     }
 
-    /** Returns whether the writer must wake the reader. Returns true only once per wait. */
+    /** Returns whether the writer must wake the waiting reader. Returns true only once for each wait of the reader. */
     boolean takeWaitingReader() {
         final boolean waits = readerWaits;
         if (waits) {

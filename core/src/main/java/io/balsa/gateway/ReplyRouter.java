@@ -88,7 +88,7 @@ final class ReplyRouter implements EgressHandler {
             final GatewayConnection connection = connections.at(slot);
             if (connection != null && connection.state() == GatewayConnection.State.OPEN) {
                 writer.leaderChange(connection, leaderId);
-                // Flush each connection at once; otherwise, every connection would need a buffer at the same time.
+                // Flush each connection immediately; otherwise, every connection would need a buffer at the same time.
                 writer.flushAll();
             }
         }

@@ -18,7 +18,9 @@ final class KvAlarms {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
     private final RevisionStore store;
-    /** The ids of the members with an alarm, copied from the store. So a put can check for alarms without a search in the store. */
+    /**
+     * The ids of the members with an alarm, copied from the store. With this copy, a put can check for alarms without searching the store.
+     */
     private final UnsafeBuffer memberIds = new UnsafeBuffer(new byte[KvAlarmLayout.MOST * Long.BYTES]);
 
     private int lengthBytes;

@@ -23,7 +23,8 @@ final class KvConditions {
     }
 
     /**
-     * Returns whether a condition holds if there is no key: all numeric properties are then 0, and every comparison of the value is false.
+     * Returns whether a condition holds for a key that does not exist. All numeric properties are then 0, and every comparison of the value
+     * is false.
      */
     static boolean holdsWithoutKey(final KvItem condition) {
         return property(condition) != KvCompare.Property.VALUE

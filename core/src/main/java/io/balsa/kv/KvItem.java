@@ -92,7 +92,7 @@ final class KvItem {
         return KvItemLayout.option(buffer, valueOffset(), index);
     }
 
-    /** Returns the offset of the key after which a read continues. */
+    /** Returns the offset of the key at which an earlier read stopped. This read continues after that key. */
     int afterOffset() {
         return valueOffset() + KvItemLayout.READ_OPTIONS_LENGTH;
     }

@@ -30,7 +30,7 @@ public final class KvLogin {
     private KvLogin() {}
 
     /**
-     * Logs a user in, and returns a token for {@link #asUser}. Takes about a tenth of a second, to make guessing passwords slow.
+     * Logs a user in, and returns a token for {@link #asUser}. The call takes about a tenth of a second, to make guessing passwords slow.
      *
      * @param commands executes a command and returns its response
      * @param queries executes a linearizable query and returns its response

@@ -20,11 +20,11 @@ public enum KvStatus {
     COMPACTED(7),
     /** The lease does not exist, or has expired; nothing was changed. */
     LEASE_NOT_FOUND(8),
-    /** There is a lease with this id already; nothing was changed. */
+    /** A lease with this id already exists; nothing was changed. */
     LEASE_EXISTS(9),
     /**
-     * The results of the transaction would not fit into a response, even if all records were omitted. Also used for too many renewals in
-     * one command, and for too many alarms. Nothing was changed.
+     * The results of the transaction would not fit into a response, even if all records were omitted. Also used for too many lease renewals
+     * in one command, and for too many alarms. Nothing was changed.
      */
     TOO_MANY_OPERATIONS(10),
     /** The request needs a user; nothing was changed. */

@@ -9,9 +9,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Stores the offsets of some entries of a segment, about one offset for each {@value #STRIDE} bytes, in memory outside the heap.
  *
- * <p>As long as the segment exists, the index needs 8 bytes per {@value #STRIDE} bytes of segment. That is 16 KiB for 64 MiB (0.02%). To
- * find an entry, the log does a binary search, with 11 steps for 64 MiB. It then follows the frames from the offset found. A cursor
- * verifies all entries between two stored offsets with one checksum. This also loads these entries into the CPU cache.
+ * <p>The index needs 8 bytes per {@value #STRIDE} bytes of segment, and is kept as long as the segment exists. A segment of 64 MiB needs 16
+ * KiB (0.02%). To find an entry, the log does a binary search, with 11 steps for 64 MiB. It then follows the frames from the offset found.
+ * A cursor verifies all entries between two stored offsets with one checksum. This also loads these entries into the CPU cache.
  *
  * <p>Threading: one thread adds and truncates. Other threads may look up an entry after that thread has published the entry's log index to
  * them.

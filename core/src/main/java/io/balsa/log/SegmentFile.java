@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file of a segment, and its memory while the file is open.
  *
- * <p>Threading: under its monitor, {@link OpenSegments} opens and closes the file, and counts its pins. A thread that has pinned the file
- * reads and writes it, as {@link LogSegment} describes. The memory of a closed file has length 0.
+ * <p>Threading: {@link OpenSegments} opens and closes the file and counts its pins, while it holds its own monitor. A thread that has
+ * pinned the file reads and writes it, as {@link LogSegment} describes. The memory of a closed file has length 0.
  */
 final class SegmentFile {
     private static final ByteBuffer NOTHING = ByteBuffer.allocateDirect(0);
@@ -47,8 +47,8 @@ final class SegmentFile {
         boolean done = false;
         try {
             final DiskMapping mapped = opened.map(capacity);
-            // Give the appender its own duplicate, because it changes the position and limit. Other threads duplicate
-            // the mapped buffer itself, so that buffer must not change.
+            // The appender changes the position and limit, so it gets a duplicate. The original buffer must not change,
+            // because other threads make their duplicates from it.
             bytes = mapped.buffer().duplicate();
             buffer.wrap(mapped.buffer());
             mapping = mapped;
@@ -103,7 +103,7 @@ final class SegmentFile {
         return lastUse;
     }
 
-    /** Prevents new pins; returns whether the file has no pins left. */
+    /** Marks the file as discarded, so that it cannot be pinned again. Returns true if this is the first call and no pin is left. */
     boolean discarded() {
         final boolean before = discarded;
         discarded = true;

@@ -51,10 +51,10 @@ public final class SegmentedLog implements LogStore {
 
     private final LogCondition condition;
 
-    /** Created once, so that cutting allocates nothing: a follower may have to remove entries often. */
+    /** Created once, so that a truncation allocates nothing: a follower may have to remove entries often. */
     private final Change truncation = this::truncate;
 
-    /** Stored with release after the entry is published. So a sync covers at least the entries up to the index that it reads here. */
+    /** Index of the last entry, stored with release semantics after the entry. So a sync covers all entries up to the value it reads. */
     private long lastIndex;
 
     private long lastTerm;
@@ -136,7 +136,7 @@ public final class SegmentedLog implements LogStore {
 
     @Override
     public void limitNewFiles(final LongSupplier mostBytes) {
-        // Do not limit a log of one segment: it cannot be compacted until it has a second segment.
+        // Ignore the limit while the log has only one segment: compaction needs a second segment.
         allocator
                 .roomToOverwrite()
                 .limitNewFiles(() -> segments.all().length > 1 ? mostBytes.getAsLong() : Long.MAX_VALUE);
@@ -147,7 +147,7 @@ public final class SegmentedLog implements LogStore {
         retired.reuse(reuse);
     }
 
-    /** Returns the total length in bytes of the files that contain no entry after an index. Any thread. */
+    /** Returns the total length in bytes of the files that end at or before {@code index}. Any thread may call this. */
     public long bytesUntil(final long index) {
         return segments.bytesUntil(index);
     }
@@ -290,7 +290,7 @@ public final class SegmentedLog implements LogStore {
         cutWritten(segment, new SuffixCut(fromIndex, offset));
     }
 
-    /** Removes entries from the end of a pinned segment. The append buffer then owns the pin. */
+    /** Removes entries from the end of a pinned segment. The append buffer takes over the caller's pin. */
     private void cutWritten(final LogSegment segment, final SuffixCut cut) throws IOException {
         final int until = segment.written();
         cut.begin(segment);
@@ -404,9 +404,9 @@ public final class SegmentedLog implements LogStore {
 
     private void forceAll() throws IOException {
         condition.requireUsable();
-        // Read the last index before the write: the sync may miss entries that are published later.
+        // Read the last index before the write, because the sync may not cover entries that are appended later.
         final long covered = (long) LAST_INDEX.getAcquire(this);
-        // Sync the segment that write() returns, without a lookup: a compaction may have removed it from the list.
+        // Sync the segment that write() returns. A compaction may have removed it from the segment list.
         tail.write().force();
         manifest.synced(covered);
     }

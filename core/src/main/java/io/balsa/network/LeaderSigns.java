@@ -9,16 +9,16 @@ import io.balsa.consensus.Raft;
 /**
  * Tells the core that its leader is alive, even if long messages delay the heartbeats.
  *
- * <p>Only a leader sends append requests, so any bytes of an append request show that the leader is alive. Parts of snapshots are weaker
- * evidence, because other members also send them, for example a former leader. So only a few parts count as a sign of life after each
- * append or heartbeat from the leader. If all parts counted, the node would not start an election until it has the whole snapshot.
+ * <p>Only a leader sends append requests, so any bytes of an append request show that the leader is alive. A part of a snapshot does not
+ * prove this, because its sender may no longer be the leader. So only a few parts count as a sign of life after each append or heartbeat
+ * from the leader. If all parts counted, the node could not start an election until it had the whole snapshot.
  *
  * <p>Threading: the transport's thread. Allocates nothing.
  */
 final class LeaderSigns {
     /**
-     * Maximum number of snapshot parts that count as a sign that the leader is alive. It is higher than the number of parts that a node
-     * requests at a time. So even on a slow network, a heartbeat arrives before this limit is reached.
+     * Maximum number of snapshot parts after a heartbeat or append that count as a sign that the leader is alive. It is higher than the
+     * number of parts that a node requests at a time. So even on a slow network, a heartbeat arrives before this limit is reached.
      */
     static final int MOST_PARTS = 12;
 

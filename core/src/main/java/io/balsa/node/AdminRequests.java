@@ -109,7 +109,7 @@ final class AdminRequests {
         memberships.begin(MembershipChange.of(Operation.ADD_LEARNER, newId), added);
     }
 
-    /** Lets this leader commit the first entry of its term even if voters in only one zone store it; see {@code ZoneRule}. */
+    /** Lets this leader commit the first entry of its term even if the entry is stored in only one zone; see {@code ZoneRule}. */
     void commitFirstEntryInOneZone() {
         memberships.commitFirstEntryInOneZone();
     }

@@ -20,8 +20,8 @@ final class BufferSizes {
      */
     private static final int LEAST_COMMANDS_IN_THE_LOG = 2;
     /**
-     * Default number of maximum-size commands that a log buffer holds. The default is above the minimum, because further commands can
-     * arrive during a sync.
+     * Default number of maximum-size commands that a log buffer holds. The default is higher than the minimum, to leave room for commands
+     * that arrive during a sync.
      */
     private static final int COMMANDS_IN_THE_LOG = 4;
     /** Default number of maximum-size messages in the queue for a peer. So the next message has room while one is being sent. */

@@ -252,8 +252,7 @@ public final class NodeConfig {
     }
 
     /**
-     * Returns the value of {@code data.dir} that names a directory. This works even if the directory's name looks like a variable
-     * or a comment.
+     * Returns the text that sets {@code data.dir} to this directory. The text works even if the name looks like a variable or a comment.
      */
     public static String settingOf(final Path directory) {
         return SettingText.of(directory);

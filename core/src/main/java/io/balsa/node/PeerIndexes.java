@@ -17,14 +17,14 @@ import org.agrona.concurrent.Agent;
  * <p>Threading: the consensus duty cycle. {@link #doWork} writes the file and runs on the thread for disk work.
  */
 final class PeerIndexes implements Agent {
-    /** The highest index that another node has reported. */
+    /** The highest log index that another node has reported for its own log. */
     static final class HeldIndex {
         private final int nodeId;
-        /** Written by the duty cycle and read by the thread that writes the file. */
+        /** The peer's index. The duty cycle sets it, and the thread that writes the file reads it. */
         private final AtomicLong heldIndex;
 
         private long writtenIndex;
-        /** Whether an index of this peer was synced to disk since this node started. */
+        /** Whether this node has synced an index of this peer to its own disk since it started. */
         private boolean isDurable;
 
         private HeldIndex(final int nodeId, final long storedIndex) {
@@ -41,7 +41,7 @@ final class PeerIndexes implements Agent {
             return heldIndex.getPlain();
         }
 
-        /** Sets a higher index, which is written to the file later. */
+        /** Raises the index. The new value is written to the file later. */
         void set(final long index) {
             heldIndex.setRelease(index);
         }
@@ -104,8 +104,8 @@ final class PeerIndexes implements Agent {
     }
 
     /**
-     * Writes a value. The write may fail, for example because of a full disk. The value then stays only in memory, and the write is tried
-     * again only when the peer reports a higher index.
+     * Writes a peer's index. The write may fail, for example because of a full disk. The index then stays only in memory, and the write is
+     * tried again only when the peer reports a higher index.
      */
     private void write(final HeldIndex peer, final long index) {
         try {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>the newest command version that the sender can apply, see {@link CommandVersions}; a witness sends a special value instead
  * </ul>
  *
- * <p>A node repeats its report when its durable and committed index has grown, at most once per minimum election timeout. The receiver does
+ * <p>A node repeats its report when more of its log is durable and committed, at most once per minimum election timeout. The receiver does
  * not store the zone and the command version on disk, because the sender may restart with other settings or another build.
  *
  * <p>Threading: the consensus duty cycle.
@@ -102,9 +102,9 @@ final class PeerReports implements IndexReportHandler {
             if (peer == null) {
                 continue;
             }
-            // Store the reported index if this node has received the peer's log since the report. To check this, use
-            // the origin (the random id) that the peer's log had at the time of the report. The current origin is
-            // unknown while the peer is disconnected, and an unknown origin matches every origin.
+            // Store the reported index if this node now has the same log as the peer. Compare with the origin (the
+            // log's random id) that the peer had at the time of its report. Its current origin is unknown while it is
+            // disconnected, and an unknown origin would match every origin.
             if (peer.heardOrigin == origins.numberOf(nodeId)) {
                 remember(peer);
             }

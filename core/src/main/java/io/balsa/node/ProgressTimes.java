@@ -16,8 +16,8 @@ import org.agrona.concurrent.NanoClock;
  */
 final class ProgressTimes {
     /**
-     * Number of slots, a power of two. Each duty cycle adds at most one batch, and a commit normally takes far fewer cycles than there are
-     * slots.
+     * Number of slots, a power of two. A slot holds one batch. Each duty cycle adds at most one batch, and a commit normally takes far
+     * fewer cycles than there are slots.
      */
     private static final int SLOTS = 1024;
 
@@ -89,7 +89,9 @@ final class ProgressTimes {
         }
     }
 
-    /** Forgets the entries that wait for their commit, because a node that is not the leader does not know their outcome. */
+    /**
+     * Forgets the entries that wait for their commit, because a node that is not the leader does not know whether they will be committed.
+     */
     void abandon() {
         batchCount = 0;
     }

@@ -90,7 +90,7 @@ final class StageRecorder {
      *
      * @param firstIndex index of the first request
      * @param lastIndex index of the last request; below {@code firstIndex} if there are none
-     * @param receivedNs time at which the requests were in the ingress ring
+     * @param receivedNs time at which the requests had arrived in the ingress ring
      */
     void begin(final long firstIndex, final long lastIndex, final long receivedNs) {
         if (lastIndex < firstIndex) {
@@ -140,8 +140,8 @@ final class StageRecorder {
         long number = Math.max(numberAfter(reachedIndex[stage.ordinal()]), finished.getPlain());
         for (; number < endNumber; number++) {
             final int offset = offsetOf(number);
-            // If the ring was full when the command was appended, the slot contains an older sample. Leave that
-            // unchanged.
+            // If the ring was full when the command was appended, the slot contains an older sample. Do not overwrite
+            // that sample.
             if (ring.getLong(offset + INDEX_OFFSET, ByteOrder.LITTLE_ENDIAN) == number * every) {
                 put(offset + stage.offset(), nowNs);
             }
@@ -156,12 +156,12 @@ final class StageRecorder {
         times.abandon();
     }
 
-    /** Returns the number of samples in the ring. */
+    /** Returns the number of samples that fit into the ring. */
     int capacity() {
         return capacity;
     }
 
-    /** Returns the number of log entries per sample. */
+    /** Returns the sampling interval: one in this many log entries is timed. */
     int every() {
         return every;
     }
@@ -187,8 +187,8 @@ final class StageRecorder {
     }
 
     /**
-     * Advances the number of the first unfinished sample. A leader may answer before its own sync has ended, so a sample is finished only
-     * after both the answer and the sync.
+     * Moves {@code finished} past the samples that are now complete. A leader may answer before its own sync has ended, so a sample is
+     * finished only after both the answer and the sync.
      */
     private void finish() {
         final long number = numberAfter(

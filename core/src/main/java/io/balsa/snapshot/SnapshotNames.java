@@ -13,7 +13,7 @@ import java.nio.file.Path;
  * <p>Threading: stateless.
  */
 final class SnapshotNames {
-    /** Number of digits of the largest index. */
+    /** Number of digits of the index in a file name, enough for the largest index. */
     private static final int DIGITS = 20;
 
     private SnapshotNames() {}

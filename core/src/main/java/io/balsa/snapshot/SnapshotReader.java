@@ -116,7 +116,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         try {
             return ByteBuffer.allocateDirect(length);
         } catch (final OutOfMemoryError e) {
-            // Only the direct memory is used up, perhaps by the state machine. The heap is not affected.
+            // Only the direct memory is used up, not the heap. So report a normal read failure.
             throw new StorageException(
                     "too little direct memory to read a snapshot: bytes=" + length
                             + "; start Java with a higher -XX:MaxDirectMemorySize",
@@ -207,7 +207,8 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
     }
 
     /**
-     * Reads and checks a part. The part starts at offset 0 of the returned buffer. The next read of the state starts from the beginning.
+     * Reads and checks a part. The part starts at offset 0 of the returned buffer. This call resets the read position to the first byte of
+     * the state.
      *
      * @param number number of the part, from 0 to {@link #partCount} exclusive
      */
@@ -226,7 +227,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         return headChecksum;
     }
 
-    /** Returns the end record of the file. */
+    /** Returns the record at the end of the file. */
     SnapshotEnd end() {
         return end;
     }
@@ -267,7 +268,7 @@ public final class SnapshotReader implements SnapshotSource, AutoCloseable {
         return SnapshotHead.isRecord(chunk, expected, checksum) ? null : "bytes that fail its checksum";
     }
 
-    /** Throws if the parts are valid but do not belong to the same file. */
+    /** Verifies the checksum over all parts. It detects parts that are each valid, but come from different files. */
     void requireChecksum(final int ofAllParts) {
         if (ofAllParts != end.checksum()) {
             throw Damage.at(

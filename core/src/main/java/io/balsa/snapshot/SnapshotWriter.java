@@ -86,7 +86,7 @@ public final class SnapshotWriter implements SnapshotSink, AutoCloseable {
         try {
             return ByteBuffer.allocateDirect(length);
         } catch (final OutOfMemoryError e) {
-            // Only the direct memory is used up, perhaps by the state machine. The heap is not affected.
+            // Only the direct memory is used up, not the heap. So report a normal failure of the snapshot.
             throw new StorageException(
                     "too little direct memory to write a snapshot: bytes=" + length
                             + "; start Java with a higher -XX:MaxDirectMemorySize",

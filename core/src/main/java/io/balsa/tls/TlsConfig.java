@@ -44,7 +44,7 @@ public final class TlsConfig {
     private @Nullable Supplier<SSLContext> contexts;
 
     private boolean isTried;
-    /** The certificate of this node or client, if {@link TlsTrial} succeeded. */
+    /** The certificate of this node or client, if the test handshake ({@link TlsTrial}) has succeeded. */
     private @Nullable X509Certificate own;
 
     private TlsConfig(

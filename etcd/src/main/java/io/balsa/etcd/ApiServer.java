@@ -33,14 +33,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ApiServer implements AutoCloseable {
     /**
-     * A gRPC message may exceed the limit for requests by this many bytes, as in etcd. The node later checks the length of the command
-     * that the request becomes.
+     * A gRPC message may exceed the limit for requests by this many bytes, as in etcd. The request is later converted to a command, and the
+     * node checks the length of that command.
      */
     private static final int OVERHEAD_BYTES = 512 * 1024;
 
     /**
      * Three memory limits are computed from the heap size divided by this number. They limit requests, answers of streams, and unary
-     * answers. The gateway copies a request twice on its way to the store.
+     * answers. The limits are low because the gateway copies a request twice on its way to the store.
      */
     private static final int HEAP_PARTS = 6;
 
@@ -107,7 +107,8 @@ final class ApiServer implements AutoCloseable {
         if (workers.isShuttingDown()) {
             return;
         }
-        // Close the channels first. A Netty thread that is busy when it is told to stop may end without closing them.
+        // Close the channels first. A Netty thread that is busy when it is told to stop may end without closing its
+        // channels.
         listener.close().awaitUninterruptibly(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
         grpc.stop();
         connections.close().awaitUninterruptibly(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);

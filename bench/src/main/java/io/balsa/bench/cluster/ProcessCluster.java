@@ -113,8 +113,8 @@ public final class ProcessCluster implements BenchCluster {
     }
 
     /**
-     * Kills all nodes, saves their output and deletes their data. After Ctrl-C, two threads call this method at the same time. The second
-     * thread waits for the first.
+     * Kills all nodes, saves their output and deletes their data. After Ctrl-C, two threads may call this method at the same time. The
+     * second thread waits for the first.
      */
     @Override
     public synchronized void close() {

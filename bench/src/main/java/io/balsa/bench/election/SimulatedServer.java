@@ -53,7 +53,7 @@ final class SimulatedServer implements RaftOutput {
         });
     }
 
-    /** Lets one tick pass. A follower that received no message has nothing to send, so {@code drain} is not called for it. */
+    /** Advances the clock by one tick. A follower that received no message has nothing to send, so {@code drain} is not called for it. */
     void tick() {
         core.tick();
         if (stirred || core.role() != Role.FOLLOWER) {

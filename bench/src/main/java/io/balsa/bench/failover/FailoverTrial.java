@@ -74,7 +74,8 @@ public final class FailoverTrial {
             final KvPort port, final AckLedger ledger, final LoadWindow window, final LatencyTrack track)
             throws InterruptedException {
         final Arrivals arrivals = Arrivals.constant(settings.integer(BenchSetting.FAILOVER_RATE));
-        // OpenLoop requires a track for service times. This one is never read, because only response times matter.
+        // OpenLoop requires a LatencyTrack for service times. The track is never read, because only response times
+        // matter.
         final LatencyTrack service = new LatencyTrack("", window.startNs(), 1, 1, 0);
         final OpenLoop loop = new OpenLoop(ledger, arrivals, SystemNanoClock.INSTANCE, window, track, service);
         final ExecutorService thread = Executors.newSingleThreadExecutor();

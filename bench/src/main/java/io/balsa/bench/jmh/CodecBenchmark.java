@@ -40,7 +40,7 @@ public class CodecBenchmark {
         sealFrame();
     }
 
-    /** Work of the leader: writes header, payload and checksum. */
+    /** Writes the header, the payload and the checksum of a frame, as the leader does. */
     @Benchmark
     public int sealFrame() {
         EntryFrame.putHeader(frame, 0, payloadBytes, 7, ++index, EntryType.COMMAND);
@@ -49,7 +49,7 @@ public class CodecBenchmark {
         return EntryFrame.seal(frame, 0);
     }
 
-    /** Work of every reader: checks bounds and checksum. */
+    /** Checks the bounds and the checksum of a frame, as every reader must. */
     @Benchmark
     public boolean checkFrame() {
         return EntryFrame.isValid(frame, 0, frame.capacity(), checksum);

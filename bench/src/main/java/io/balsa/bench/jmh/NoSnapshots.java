@@ -5,7 +5,7 @@ import io.balsa.network.SnapshotMessageHandler;
 import io.balsa.snapshot.SnapshotId;
 import org.agrona.DirectBuffer;
 
-/** Snapshot handling for a node that never receives snapshots. */
+/** The handler of snapshot messages for a node that never receives snapshots. */
 final class NoSnapshots implements SnapshotMessageHandler, IndexReportHandler {
     @Override
     public void onPeerConnected(final int peerId) {

@@ -22,7 +22,7 @@ public class ReadIndexBenchmark {
     @Param({"1", "3", "5", "7"})
     public int size;
 
-    /** Reads in a round. The score is for the whole round. */
+    /** Number of reads in a round. The score is for the whole round. */
     @Param({"1", "16", "256"})
     public int batch;
 

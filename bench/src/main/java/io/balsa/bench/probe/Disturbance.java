@@ -8,7 +8,7 @@ package io.balsa.bench.probe;
  */
 public record Disturbance(double refusedShare, double othersShare) {
     /**
-     * Computes the disturbance between two readings of the processor time.
+     * Computes how much processor time was unavailable to the measured programs between two readings.
      *
      * @param measuredNs processor time of the measured programs
      */

@@ -58,8 +58,8 @@ public record LoadRecord(
      * @param service latency from the actual time of sending
      * @param hiccup how late a sleeping thread of the load generator's JVM woke up during the load; null in older runs, which did not
      *     measure it
-     * @param limitMultipleP50 median response time divided by the limit of the nearest machine probe; null if the nodes ran on other
-     *     machines
+     * @param limitMultipleP50 median response time divided by the limit (the hardware's minimum commit time) from the probe nearest in
+     *     time; null if the nodes ran on other machines
      * @param limitMultipleP99 99th percentile of the response time divided by the same limit, or null
      * @param refusedShare share of the machine's processor time that its hypervisor or a CPU quota withheld during the load, 0 to 1; null
      *     if unknown
@@ -83,12 +83,12 @@ public record LoadRecord(
             double syncsPerCommand,
             long collections) {}
 
-    /** Returns the tag of the service times in the file of a load's raw latencies. */
+    /** Returns the tag that identifies a load's service times in its {@code .hlog} file. */
     public static String serviceTag(final String name) {
         return name + ".service";
     }
 
-    /** Returns the tag of the hiccups in the file of a load's raw latencies. */
+    /** Returns the tag that identifies the hiccups (late wake-ups of a sleeping thread) in a load's {@code .hlog} file. */
     public static String hiccupTag(final String name) {
         return name + ".hiccup";
     }

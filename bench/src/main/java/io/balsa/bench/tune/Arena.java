@@ -15,7 +15,7 @@ interface Arena {
      */
     TrialRecord measure(Phase phase, int round, Candidate candidate) throws IOException, InterruptedException;
 
-    /** Returns how the machine has disturbed the trials so far, with one line for each remark. The list is empty if the machine was quiet. */
+    /** Returns one remark for each disturbance of the trials by the machine. The list is empty if the machine was otherwise idle. */
     default List<String> remarks() {
         return List.of();
     }

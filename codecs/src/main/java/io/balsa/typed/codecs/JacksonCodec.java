@@ -27,7 +27,7 @@ import java.util.List;
  * <ul>
  *   <li>Equal objects give equal bytes. The elements of a {@code HashMap} or {@code HashSet} are sorted.
  *   <li>The codec uses fields and ignores getters. A field that is null, 0 or false is left out. So a newly added field does not change the
- *       encoding as long as it is null, 0 or false. During that time, old builds can read what new builds write.
+ *       encoding as long as it is null, 0 or false. With these values, old builds can read what new builds write.
  *   <li>Decoding fails if the JSON has a field that the class does not have. To let old clients read the results of a newer service, annotate
  *       the class of the results with {@code @JsonIgnoreProperties(ignoreUnknown = true)}.
  *   <li>An object of a sealed interface is written with the simple name of its class. So do not rename these classes.
@@ -39,9 +39,9 @@ import java.util.List;
  */
 public final class JacksonCodec<T> implements Codec<T> {
     /**
-     * Maximum depth of nested objects. For each level, Jackson needs more stack to read than to write. Without a limit, a deeply nested
-     * command could stop all nodes with a {@link StackOverflowError}. Reading an object of the maximum depth needs at most a third of the
-     * usual stack size.
+     * Maximum depth of nested objects. Jackson needs more stack to read an object than to write it. So without a limit, a client could
+     * write a deeply nested command that stops all nodes with a {@link StackOverflowError}. Reading an object of the maximum depth needs at
+     * most a third of the usual stack size.
      */
     private static final int MOST_NESTED = 200;
 

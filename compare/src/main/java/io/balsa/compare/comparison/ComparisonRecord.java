@@ -14,7 +14,7 @@ import java.util.Map;
  * @param id name of the directory
  * @param kind what was compared
  * @param startedAt start time in UTC, ISO 8601, to the second
- * @param question the question that was asked; its {@code look} increases by one each time the comparison is continued
+ * @param question the question that was asked; its counter {@code look} increases by one each time the comparison is continued
  * @param elapsedSeconds duration of the comparison
  * @param blocks minimum number of forks that were planned for each arm and benchmark; 0 in old records
  * @param settings all settings of the comparison, by key; empty in old records
@@ -42,7 +42,7 @@ public record ComparisonRecord(
         List<String> problems,
         List<String> remarks,
         boolean cutShort) {
-    /** The version that this program writes. */
+    /** The format version that this program writes. */
     public static final int SCHEMA_VERSION = 1;
 
     /** Returns a copy in which {@code question} is replaced. */

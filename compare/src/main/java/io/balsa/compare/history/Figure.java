@@ -28,7 +28,8 @@ public record Figure(
     }
 
     /**
-     * Returns a copy with a new value. The argument is the logarithm of that value, as in {@link #log}. The relative spread stays the same.
+     * Returns a copy with a new value. The argument is the logarithm of the new value, as in {@link #log}. The relative spread stays the
+     * same.
      */
     Figure atLog(final double log) {
         final double other = isBytes() ? Math.max(0, Math.expm1(log)) : Math.exp(log);

@@ -24,7 +24,7 @@ final class RankInterval {
         return rank;
     }
 
-    /** Returns the confidence of the interval whose lower end has this index. */
+    /** Returns the confidence of the interval whose lower end has the index {@code rank} in sorted order. */
     static double confidence(final double[] distribution, final int rank) {
         double below = 0;
         for (int value = 0; value <= rank; value++) {

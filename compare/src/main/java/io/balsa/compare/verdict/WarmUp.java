@@ -31,7 +31,7 @@ public record WarmUp(Kind kind, int settledAt) {
 
     /** Classifies a fork by its wall times. */
     public static WarmUp of(final ForkRecord fork) {
-        // An unmeasured iteration has no time if it was too short for a single operation.
+        // Skip warm-up iterations without a time. They were too short to complete a single operation.
         final List<Double> warmup = fork.warmup().stream()
                 .filter(time -> time > 0 && Double.isFinite(time))
                 .toList();
@@ -43,7 +43,7 @@ public record WarmUp(Kind kind, int settledAt) {
     }
 
     /**
-     * Classifies a series.
+     * Classifies how the times of a fork's iterations develop.
      *
      * @param logTimes logarithms of the times of all iterations
      * @param unmeasured number of iterations before the measurement

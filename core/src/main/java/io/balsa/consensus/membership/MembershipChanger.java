@@ -9,7 +9,7 @@ import io.balsa.consensus.membership.MembershipRefusedException.Reason;
  *
  * <p>A witness stays a witness until it is removed, and a voter never becomes a witness. Otherwise, the leader could apply such a change
  * before the affected node does. The node would then get entries without payloads, and treat them as complete. It might become a candidate
- * with that log. To change its kind, a node must be removed and added again with an empty log. It should get a new id.
+ * with that log. To switch between witness and full node, a node must be removed and added again with an empty log. It should get a new id.
  *
  * <p>Threading: stateless.
  */
@@ -31,7 +31,7 @@ public final class MembershipChanger {
         return change.entersJoint() ? enterJoint(current, change, change.autoLeave()) : simple(current, change);
     }
 
-    /** Applies a change with the transition that the change specifies. Returns the current membership if the change is not allowed. */
+    /** Applies a change as its {@code Transition} specifies. Returns the current membership if the change is not allowed. */
     public static Membership applyIfAllowed(final Membership current, final MembershipChange change) {
         try {
             return apply(current, change);

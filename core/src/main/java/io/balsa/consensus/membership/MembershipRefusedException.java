@@ -12,7 +12,7 @@ public final class MembershipRefusedException extends RuntimeException {
         SIMPLE_WHILE_JOINT("can't apply simple config change in joint config"),
         /** The current joint membership must end before the next one can start. */
         ALREADY_JOINT("config is already joint"),
-        /** The current membership has no voters for the outgoing half. */
+        /** The current membership has no voters, so it cannot become the outgoing half of a joint membership. */
         ZERO_VOTERS("can't make a zero-voter config joint"),
         /** The change asks to end a joint membership, but the membership is not joint. */
         NOT_JOINT("can't leave a non-joint config"),

@@ -13,7 +13,7 @@ import picocli.CommandLine;
 
 /**
  * Converts the value of an option that is a date and a time. The value must name its time zone. A guessed zone could be wrong by hours, and
- * the user would get a wrong state without noticing.
+ * the user would restore the state of a wrong time without noticing.
  */
 final class MomentOption implements CommandLine.ITypeConverter<Instant> {
     /** Describes the accepted format in the help text of an option. */

@@ -222,7 +222,7 @@ public final class NodeProcess {
         configure(folder, ADVICE, settings, jvmArguments);
     }
 
-    /** @param advice comments for the start of the files */
+    /** @param advice comments to write at the top of the node's settings files */
     static void configure(
             final Path nodeFolder, final String advice, final Properties settings, final List<String> jvmArguments)
             throws IOException {

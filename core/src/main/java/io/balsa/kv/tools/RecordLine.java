@@ -25,7 +25,7 @@ final class RecordLine {
         write(out, key, "\n\r\t", "nrt");
         if (value != null) {
             out.print('\t');
-            // The value is the last column, so its tabs cannot be mistaken for separators.
+            // The value is the last column, so its tabs need no escaping.
             write(out, value, "\n\r", "nr");
         }
         out.println();

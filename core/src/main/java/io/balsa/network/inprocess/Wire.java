@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Threading: each ring has one producer and one consumer, which are the nodes at its ends. Any thread may call all other methods.
  */
 final class Wire {
-    /** The session number of an interrupted wire. */
+    /** The session number of a wire whose connection is interrupted. */
     static final int DOWN = 0;
 
     private final int lowId;
@@ -69,7 +69,7 @@ final class Wire {
         } else {
             highWakeup = wakeup;
         }
-        // A node that joins must not get older messages, so a new session starts.
+        // Start a new session, so that the joining node gets no earlier messages.
         update(DOWN);
     }
 

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Further connections wait in the operating system's backlog. Each handshake has a time limit, so the waiting
  * connections get their turn.
  *
- * <p>While connections wait in the backlog, the time limit for the first message is much shorter. This does not affect a member, because it
- * sends that message at once. Without the short limit, a port scanner could keep a member in the backlog until the member gives up.
+ * <p>While connections wait in the backlog, the time limit for the first message is much shorter. This does not affect a member, because a
+ * member sends that message at once. Without the short limit, a port scanner could keep a member in the backlog until the member gives up.
  *
  * <p>A connection that has started a TLS handshake keeps the full time limit, because a distant member needs that time.
  * At most half of the handshake slots may keep the full limit. Otherwise, connections that stall after their first TLS
@@ -143,8 +143,8 @@ final class PeerAcceptor implements Consumer<SelectionKey> {
                 place = freePlace();
             }
         } catch (final IOException e) {
-            // For example, the process may have no file descriptors left. The connection stays in the backlog, so pause
-            // accepting. Otherwise the selector would report the connection again immediately.
+            // Accepting has failed, for example because no file descriptor is left. The connection stays in the
+            // backlog, so pause accepting. Otherwise the selector would report the connection again immediately.
             failure = e;
         }
         pause();
@@ -184,7 +184,7 @@ final class PeerAcceptor implements Consumer<SelectionKey> {
             channel.register(selector, SelectionKey.OP_READ, place);
             place.begin(channel);
         } catch (final IOException e) {
-            // The connection broke while it was in the backlog.
+            // The connection broke while it waited to be accepted.
             PeerSockets.close(channel);
         }
     }

@@ -23,8 +23,8 @@ import io.balsa.statemachine.StateMemory;
  * quorum, or members that share a machine or a disk, do not all write at the same time.
  *
  * <p>With large entries, a snapshot is taken earlier: when the log is longer than both a configured limit and the last snapshot
- * (dissertation, 5.1.2). A starting node reads the snapshot and the log. So the log must stay short enough for a fast start, but the node
- * should not write snapshots all the time. If the disk has little free space, a snapshot is taken even earlier ({@link SnapshotSpace}).
+ * (dissertation, 5.1.2). A starting node reads the snapshot and the log. This rule keeps the log short enough for a fast start, without
+ * writing snapshots all the time. If the disk has little free space, a snapshot is taken even earlier ({@link SnapshotSpace}).
  *
  * <p>The node keeps all log entries after the oldest snapshot, so that each snapshot can be used. It also keeps some entries before the
  * oldest snapshot. So a follower that was disconnected for a short time needs no snapshot. While a follower receives a snapshot, all later
@@ -55,8 +55,8 @@ final class SnapshotKeeper {
     }
 
     /**
-     * Number of ticks between two requests for a snapshot that replaces a damaged one. The node needs an intact snapshot for its
-     * next start.
+     * Number of ticks between two requests for a snapshot that replaces a damaged one. The node needs an intact snapshot for its next
+     * start.
      */
     private static final int REPLACE_TICKS = 50;
 
@@ -107,7 +107,7 @@ final class SnapshotKeeper {
     private boolean isSupported = true;
     /** Number of ticks for which there has been a gap between the newest snapshot and the start of the log. */
     private int ticksWithout;
-    /** Number of ticks since the log has filled the disk. */
+    /** Number of ticks for which the log has had no space to grow. */
     private int fullTicks;
     /** Remaining ticks in which the log deletes files to make room for a snapshot; 0 if it is not doing so. */
     private int clearTicks;
@@ -167,8 +167,8 @@ final class SnapshotKeeper {
 
     /**
      * Handles a tick. In two cases, a snapshot is needed even if no new entries arrive, and this method requests it. First, snapshots were
-     * damaged, so there is a gap between the newest snapshot and the start of the log. The request is then repeated, because the disk may
-     * work later. Second, the log has filled the disk.
+     * damaged, so there is a gap between the newest snapshot and the start of the log. The request is repeated while the gap remains.
+     * Second, the log has filled the disk.
      */
     void tick() {
         ticksWithout = newestIndex() < log.baseIndex() ? ticksWithout + 1 : 0;
@@ -202,7 +202,7 @@ final class SnapshotKeeper {
     }
 
     private void clearLog() {
-        // A full log still reuses an old file as its next segment. If that file were deleted, another program might
+        // If the log is full, keep an old file for its next segment. If that file were deleted, another program might
         // take its space.
         log.reuseFiles(isFull());
         compact();
@@ -232,13 +232,13 @@ final class SnapshotKeeper {
             older.giveUp();
         }
         if (isNextAttempt || fullTicks == 1) {
-            // Request only one snapshot per attempt, although a few more entries may still fit. More snapshots would
-            // free nothing, because the log shrinks only by whole segments.
+            // Request only one snapshot per attempt to free space, although a few more entries may still fit. More
+            // snapshots would free nothing, because the log shrinks only by whole segments.
             want(0);
         }
     }
 
-    /** Returns whether the next segment cannot be created, and the last one will soon be full. */
+    /** Returns whether the next segment cannot be created, and the current segment will soon be full. */
     private boolean isFull() {
         return !log.whyNoRoom().isEmpty() && !log.canTake(leastRoomBytes);
     }
@@ -357,8 +357,8 @@ final class SnapshotKeeper {
         final long index = file.head().index();
         final long term = file.head().term();
         if (!raft.wantsSnapshot(index)) {
-            // Return DONE even if this snapshot is still being loaded, because the leader sends no entries until it
-            // knows that the transfer has ended.
+            // Return DONE even if this snapshot is still being loaded, so that the leader learns that the transfer has
+            // ended. Until then, the leader sends no entries.
             return Installation.DONE;
         }
         if (loader.isBusy()) {
@@ -372,7 +372,8 @@ final class SnapshotKeeper {
                 && raft.status().termAt(index) == term;
         if (!inLog && !log.canReset()) {
             // Installing the snapshot needs a new segment for an empty log. There is no space for that segment, so the
-            // node would stop. Refuse for now, and delete old entries and older snapshots to free space.
+            // installation would stop the node. Refuse for now, and delete old entries and older snapshots to free
+            // space.
             raft.onCompacted(log.compactPrefix(apply.appliedIndex() + 1) - 1);
             older.giveUp();
             return refuse(index, log.whyNoRoom());
@@ -451,8 +452,8 @@ final class SnapshotKeeper {
         final SnapshotFile newest = store.latest();
         dueBytes = Math.max(mostLogBytes - mostLogBytes / 2 * slot / members, newest == null ? 0 : newest.length());
         final long offset = everyEntries * slot / members;
-        // The index of the next snapshot is this member's offset plus a multiple of everyEntries. It is at least
-        // everyEntries / 2 after the last snapshot.
+        // Each member has its own offset. The index of the next snapshot is this offset plus a multiple of
+        // everyEntries. It is at least everyEntries / 2 after the last snapshot.
         final long earliest = index + (everyEntries + 1) / 2;
         nextIndex = offset + (earliest - offset + everyEntries - 1) / everyEntries * everyEntries;
     }

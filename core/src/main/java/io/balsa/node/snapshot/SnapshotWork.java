@@ -20,8 +20,8 @@ import org.agrona.concurrent.NanoClock;
  * Connects all parts of a node that handle snapshots. One half runs in the consensus duty cycle. The other half does blocking disk I/O, and
  * runs on a separate thread.
  *
- * <p>Threading: the documentation of this package shows both halves. The consensus duty cycle calls all methods, and the snapshot thread
- * runs the {@link #agent}.
+ * <p>Threading: the documentation of this package describes both halves. The consensus duty cycle calls all methods, and the snapshot
+ * thread runs the {@link #agent}.
  */
 public final class SnapshotWork {
     private final SnapshotAgent writer;
@@ -34,7 +34,7 @@ public final class SnapshotWork {
     private final ParkingIdle idleStrategy;
 
     /**
-     * Creates the parts for the consensus thread and for the snapshot thread.
+     * Creates the components that run on the consensus thread and on the snapshot thread.
      *
      * @param nodeIds returns the ids of this node and its peers
      * @param egress receives the answers to clients
@@ -142,7 +142,7 @@ public final class SnapshotWork {
         keeper.tick();
     }
 
-    /** Does the work of the consensus thread. */
+    /** Does the part of the snapshot work that runs on the consensus thread. */
     public int doWork() {
         return exchange.doWork() + requests.doWork() + keeper.doWork();
     }

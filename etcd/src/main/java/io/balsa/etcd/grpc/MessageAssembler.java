@@ -78,7 +78,7 @@ final class MessageAssembler {
 
     /**
      * Stops counting the memory of a complete request after the given number of sweeps (periodic checks of the stream). By then, the
-     * gateway has passed the request to the store and no longer keeps it.
+     * gateway has passed the request to the store and no longer keeps the request.
      */
     void age(final int mostSweeps) {
         if (!isWithinMessage() && ++sweepsSinceComplete > mostSweeps) {

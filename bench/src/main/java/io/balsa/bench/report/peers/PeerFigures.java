@@ -73,7 +73,7 @@ final class PeerFigures {
         return values.length == 0 ? OptionalDouble.empty() : OptionalDouble.of(median(values));
     }
 
-    /** Compares Balsa with a peer, round by round. */
+    /** Compares Balsa with another system, round by round. */
     Advantage advantage(final String peer, final PeerLoad load, final PeerMeasure measure) {
         return Advantage.of(IntStream.rangeClosed(1, run.plan().rounds())
                 .mapToObj(round -> {

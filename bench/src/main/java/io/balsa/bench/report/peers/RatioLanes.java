@@ -18,7 +18,7 @@ final class RatioLanes {
     private static final int AXIS = 18;
     private static final int TICKS = 7;
 
-    /** The axis includes at least this ratio and its inverse. */
+    /** The axis reaches at least from {@code 1 / LEAST_REACH} to {@code LEAST_REACH}. */
     private static final double LEAST_REACH = 2;
 
     private static final double MARGIN = 1.15;

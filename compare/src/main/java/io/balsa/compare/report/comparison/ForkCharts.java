@@ -103,8 +103,8 @@ final class ForkCharts {
     }
 
     /**
-     * Returns a function that gives a share of the time, such as the wait for a disk, in percent. The function takes the median over a
-     * fork's iterations. It gives NaN if the kernel does not report the share.
+     * Returns a function that gives the percentage of a fork's time that was spent on something, such as waiting for a disk. The function
+     * takes the median over a fork's iterations. It gives NaN if the kernel does not report the share.
      */
     private static ToDoubleFunction<ForkRecord> share(final Function<Iteration, @Nullable Double> part) {
         return fork -> PERCENT

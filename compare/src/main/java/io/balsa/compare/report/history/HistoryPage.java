@@ -24,8 +24,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes histories as an HTML page, with a section per machine and a chart per metric. A band shows the spread, and a vertical line shows
- * where the metric moves to a new level, that is, to a value at which it stays.
+ * Writes histories as an HTML page, with a section per machine and a chart per metric. A shaded area shows the spread. A vertical line
+ * shows where the metric moves to a new level, which is a value at which it stays.
  *
  * <p>The page links to the reports of all runs and comparisons that still exist.
  */
@@ -113,7 +113,7 @@ public final class HistoryPage {
             final Double spread = point.figure().spread();
             values.add(value);
             upper.add(spread == null ? null : value + spread);
-            // Draw no band below 0: the values cannot be negative, and a logarithmic axis could not show it.
+            // Draw no error range below 0. The values cannot be negative, and a logarithmic axis cannot show 0.
             lower.add(spread == null || value <= spread ? null : value - spread);
         }
         final List<Chart.Mark> marks = new ArrayList<>();
