@@ -5,6 +5,7 @@ import io.balsa.codec.StoredRecord;
 import io.balsa.disk.Damage;
 import io.balsa.disk.Disk;
 import io.balsa.disk.DiskFile;
+import io.balsa.disk.DiskFullException;
 import io.balsa.disk.RoomToOverwrite;
 import io.balsa.disk.StorageException;
 import io.balsa.disk.StorageIdentity;
@@ -117,7 +118,6 @@ final class LogRecovery {
         read.recovered(last.sequence() + (spare == null ? 0 : 1), lastIndex);
         // Delete leftover files only after the manifest was synced. Otherwise a power cut could bring back an older
         // manifest that needs them.
-        leftovers.remove(directory.resolve(SegmentLayout.keptName(last.sequence() + 1)));
         for (final Path leftover : leftovers) {
             disk.delete(leftover);
         }
@@ -125,7 +125,6 @@ final class LogRecovery {
         final SegmentAllocator made = new SegmentAllocator(
                 disk, directory, identity, open, read, none, newRoomToOverwrite(), config.segmentBytes());
         made.continueAt(last.sequence() + 1, spare);
-        made.continueKept();
         retired = none;
         allocator = made;
     }
@@ -289,19 +288,37 @@ final class LogRecovery {
         // Write the record that announces the cut (truncation) again: it may exist only in the page cache.
         cut.begin(segment);
         read.cut(segment.sequence(), cut.fromIndex() - 1);
-        for (int i = later.size() - 1; i > 0; i--) {
-            disk.delete(later.get(i));
-        }
-        if (!later.isEmpty()) {
-            // Keep the first file after the truncated segment as the spare (the next segment's file): the truncated
-            // segment may be nearly full, and the disk may have no space for a new file.
-            SuffixCut.keepOrDelete(
-                    disk, later.get(0), directory.resolve(SegmentLayout.keptName(segment.sequence() + 1)));
+        final Path next = directory.resolve(SegmentLayout.fileName(segment.sequence() + 1));
+        for (final Path file : later) {
+            if (!file.equals(next) || !tryEmptyAsSpare(next, segment.sequence() + 1)) {
+                disk.delete(file);
+            }
         }
         disk.syncDirectory(directory);
         // Overwrite the rest of the file with zeroes, even where it already reads as zero. After a failed sync, the
         // page cache may show zeroes that are not on the disk.
         cut.finish(segment, segment.capacity());
+    }
+
+    /**
+     * Fills the file after a cut segment with zeroes, and makes it the spare. Returns false if that is impossible. The whole file is
+     * written, because an interrupted cut may have left any part of it unchanged.
+     */
+    private boolean tryEmptyAsSpare(final Path path, final long sequence) throws IOException {
+        final long length;
+        try (DiskFile file = disk.open(path)) {
+            length = file.size();
+            if (length < LogConfig.MIN_SEGMENT_BYTES || length > LogConfig.MAX_SEGMENT_BYTES) {
+                return false;
+            }
+            file.writeZeroes(0, length);
+            file.force();
+        } catch (final DiskFullException e) {
+            // A copy-on-write file system needs space to overwrite a file.
+            return false;
+        }
+        openSegment(path, sequence, (int) length);
+        return true;
     }
 
     private void scanEntries(final LogSegment segment, final DirectBuffer bytes) {

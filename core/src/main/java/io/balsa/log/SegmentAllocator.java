@@ -9,9 +9,10 @@ import io.balsa.disk.StorageIdentity;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.agrona.BitUtil;
-import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,10 +50,9 @@ final class SegmentAllocator {
     private final RetiredSegments retired;
     private final RoomToOverwrite roomToOverwrite;
     private final StaleSectors stale = new StaleSectors();
-    /** Length of the spare in bytes. Equals {@link #usualBytes}, unless the spare uses a file that {@link #remove} did not delete. */
+    /** Length of a new file in bytes. */
     private volatile int segmentBytes;
 
-    private int usualBytes;
     private long nextSequence;
     private volatile @Nullable LogSegment spare;
     /** The spare segment that the log took last, or null after {@code cut} has truncated the log. See {@link #isNextAllowed}. */
@@ -61,8 +61,6 @@ final class SegmentAllocator {
     private @Nullable DiskFile unfinished;
     /** Whether the spare segment that is being prepared reuses the file of an old segment. */
     private boolean isReused;
-    /** Whether the unfinished spare uses a file that {@link #remove} did not delete. That file already has its disk space. */
-    private boolean isKeptFromCut;
 
     private volatile int laidBytes;
     /** Cause of the last failure to create the spare; null if there was none. */
@@ -88,7 +86,6 @@ final class SegmentAllocator {
         this.retired = retired;
         this.roomToOverwrite = roomToOverwrite;
         this.segmentBytes = segmentBytes;
-        usualBytes = segmentBytes;
     }
 
     /** Returns the object that decides whether there is enough free space for a new file. */
@@ -178,16 +175,9 @@ final class SegmentAllocator {
     private void lengthenFor(final int frameBytes) {
         final int needed = SegmentLayout.fileLength(frameBytes);
         if (needed > segmentBytes) {
-            if (isKeptFromCut && unfinished != null) {
-                // First finish the spare in the existing file that remove() did not delete. The disk may have no space
-                // for a longer file, and the first entry of the next leader needs room.
-                refusal = null;
-                laySpare();
-            }
             // Discard the unfinished spare, because a reused file cannot get the new length.
             discardUnfinished();
-            usualBytes = Math.max(usualBytes, needed);
-            segmentBytes = usualBytes;
+            segmentBytes = needed;
         }
     }
 
@@ -215,7 +205,6 @@ final class SegmentAllocator {
         final LogSegment next = Objects.requireNonNull(spare);
         taken = next;
         spare = null;
-        segmentBytes = usualBytes;
         nextSequence++;
         return next;
     }
@@ -247,67 +236,44 @@ final class SegmentAllocator {
     }
 
     /**
-     * Durably makes a segment the last one of the log. Updates the manifest first, then removes the spare and all later segments. No spare
-     * may be created between these steps, because the next spare gets the number of the first removed segment.
+     * Durably makes a segment the last one of the log. Updates the manifest first, then removes the spare and all later segments. One of
+     * their files becomes the new spare, see {@link SuffixCut}. No other spare may be created between these steps, because the next spare
+     * gets the number of the first removed segment.
      *
-     * @param sequence number of the segment
+     * @param sequence number of the segment; it must hold the record of the cut
      * @param lastIndex last index that the segment keeps
-     * @param later the segments after that segment
+     * @param later the segments after that segment, at least one
      */
     synchronized void cut(final long sequence, final long lastIndex, final LogSegment[] later) throws IOException {
         manifest.cut(sequence, lastIndex);
+        final List<LogSegment> removed = new ArrayList<>(List.of(later));
+        removed.forEach(LogSegment::discard);
         final LogSegment finished = spare;
-        if (finished != null) {
-            spare = null;
-            release(finished);
+        if (finished == null) {
+            deleteSpare();
+        } else {
+            releaseSpare();
+            discardUnfinished();
+            removed.add(finished);
         }
-        discardUnfinished();
-        final Path next = directory.resolve(SegmentLayout.fileName(nextSequence));
         nextSequence = sequence + 1;
-        if (disk.exists(next)) {
-            // The file of the spare may exist even if spare is null, because opening the file may have failed.
-            remove(next, 0);
-        }
-        for (int i = later.length - 1; i >= 0; i--) {
-            later[i].discard();
-            remove(later[i].path(), later[i].capacity());
-        }
-        open.openAmongOthers(() -> disk.syncDirectory(directory));
         taken = null;
+        final LogSegment kept = SuffixCut.keepLongest(disk, removed);
+        open.openAmongOthers(() -> SuffixCut.empty(disk, sparePath(), kept.written()));
+        open.openAmongOthers(() -> disk.syncDirectory(directory));
+        final LogSegment made = tryNewSegment(kept.capacity());
+        if (made != null) {
+            useAsSpare(made);
+        }
     }
 
-    /**
-     * Deletes the file of a segment that {@code cut} has removed, unless it is the longest removed file. That file is kept for the next
-     * spare. The log has already promised room for the entries that replace the removed ones. If all files were deleted, another program
-     * could take that room. The spare gets the length of the kept file, and is filled with zeroes as usual.
-     */
-    private void remove(final Path file, final int capacity) throws IOException {
-        if (unfinished != null && capacity <= segmentBytes) {
-            disk.delete(file);
-            return;
-        }
+    private void deleteSpare() throws IOException {
+        releaseSpare();
         discardUnfinished();
-        if (SuffixCut.keepOrDelete(disk, file, keptPath())) {
-            takeKept();
+        // The file of the spare may exist even if spare was null, because opening the file may have failed.
+        if (disk.exists(sparePath())) {
+            disk.delete(sparePath());
         }
-    }
-
-    /** Prepares the spare in the file that {@link #remove} kept before the last restart. Does so even if the segment size has changed. */
-    synchronized void continueKept() throws IOException {
-        if (disk.exists(keptPath())) {
-            takeKept();
-            if (spare != null || segmentBytes < LogConfig.MIN_SEGMENT_BYTES) {
-                discardUnfinished();
-                segmentBytes = usualBytes;
-            }
-        }
-    }
-
-    private void takeKept() throws IOException {
-        open.openAmongOthers(() -> unfinished = disk.open(keptPath()));
-        isReused = false;
-        isKeptFromCut = true;
-        segmentBytes = (int) Objects.requireNonNull(unfinished).size();
     }
 
     /**
@@ -316,28 +282,27 @@ final class SegmentAllocator {
      * first.
      */
     synchronized void restart(final LogSegment only, final long index, final long term) throws IOException {
-        cut(only.sequence(), only.firstIndex() - 1, new LogSegment[0]);
+        manifest.cut(only.sequence(), only.firstIndex() - 1);
+        deleteSpare();
+        open.openAmongOthers(() -> disk.syncDirectory(directory));
         only.clearHeader();
         manifest.reset(only.sequence(), index, term);
         only.begin(index + 1, term);
         taken = only;
     }
 
-    /**
-     * Closes the spare segment. Its file stays on disk if the spare is complete, or if it uses a file that {@code remove} did not delete.
-     * The log needs that disk space after a restart.
-     */
+    /** Closes the spare. Does not delete its file if the spare is complete, because the log needs that disk space after a restart. */
     synchronized void close() {
+        releaseSpare();
+        discardUnfinished();
+    }
+
+    private void releaseSpare() {
         final LogSegment finished = spare;
         if (finished != null) {
             spare = null;
             release(finished);
         }
-        if (isKeptFromCut) {
-            CloseHelper.quietClose(unfinished);
-            unfinished = null;
-        }
-        discardUnfinished();
     }
 
     private static void release(final LogSegment segment) {
@@ -380,7 +345,6 @@ final class SegmentAllocator {
     private DiskFile begin() throws IOException {
         DiskFile file = openRetired();
         isReused = file != null;
-        isKeptFromCut = false;
         if (file == null) {
             roomToOverwrite.requireBeside(segmentBytes);
             final Path path = directory.resolve(SegmentLayout.fileName(nextSequence) + SegmentLayout.UNFINISHED_SUFFIX);
@@ -427,17 +391,12 @@ final class SegmentAllocator {
     }
 
     private void finish(final DiskFile file) throws IOException {
-        final Path path = directory.resolve(SegmentLayout.fileName(nextSequence));
-        final int capacity = isReused ? StaleSectors.capacity(segmentBytes) : segmentBytes;
-        final LogSegment made;
-        try {
-            made = new LogSegment(open, identity, nextSequence, new SegmentFile(disk, path, capacity));
-            disk.rename(file.path(), path);
-        } catch (final OutOfMemoryError e) {
-            // Only the direct memory is used up, perhaps by the state machine. The heap is not affected, so try again
-            // later.
-            refused(new IOException(e));
+        final LogSegment made = tryNewSegment(isReused ? StaleSectors.capacity(segmentBytes) : segmentBytes);
+        if (made == null) {
             return;
+        }
+        try {
+            disk.rename(file.path(), made.path());
         } catch (final IOException e) {
             // Some file systems need free space for a new name.
             refused(e);
@@ -446,11 +405,24 @@ final class SegmentAllocator {
         unfinished = null;
         laidBytes = 0;
         file.close();
-        final LogSegment replaced = spare;
-        if (replaced != null) {
-            spare = null;
-            release(replaced);
+        releaseSpare();
+        useAsSpare(made);
+    }
+
+    /** Returns the object for the next segment, or null if there is no memory for it. */
+    private @Nullable LogSegment tryNewSegment(final int capacity) {
+        try {
+            return new LogSegment(open, identity, nextSequence, new SegmentFile(disk, sparePath(), capacity));
+        } catch (final OutOfMemoryError e) {
+            // Only the direct memory is used up, perhaps by the state machine. The heap is not affected, so try again
+            // later.
+            refused(new IOException(e));
+            return null;
         }
+    }
+
+    /** Makes a segment the spare. Its file must be durably empty, and have its final name. */
+    private void useAsSpare(final LogSegment made) throws IOException {
         try {
             // Pin the segment here, not when the appender needs it: opening and mapping take time.
             made.pin();
@@ -493,7 +465,7 @@ final class SegmentAllocator {
         }
     }
 
-    private Path keptPath() {
-        return directory.resolve(SegmentLayout.keptName(nextSequence));
+    private Path sparePath() {
+        return directory.resolve(SegmentLayout.fileName(nextSequence));
     }
 }

@@ -79,14 +79,6 @@ final class SegmentLayout {
         return FileNumber.of(sequence, DIGITS) + SUFFIX;
     }
 
-    /**
-     * Returns the name under which a removed segment's file is kept for reuse. Unlike other unfinished files, this file already has all its
-     * disk space allocated.
-     */
-    static String keptName(final long sequence) {
-        return fileName(sequence) + ".cut" + UNFINISHED_SUFFIX;
-    }
-
     /** Returns the segment number in a file name, or -1 if it is not the name of a segment. */
     static long sequence(final String fileName) {
         if (fileName.length() != DIGITS + SUFFIX.length() || !fileName.endsWith(SUFFIX)) {

@@ -6,8 +6,10 @@ import io.balsa.codec.sbe.storage.MessageHeaderEncoder;
 import io.balsa.codec.sbe.storage.SuffixCutDecoder;
 import io.balsa.codec.sbe.storage.SuffixCutEncoder;
 import io.balsa.disk.Disk;
+import io.balsa.disk.DiskFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +23,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Write the record "cut from here" to the header page of the segment.
- *   <li>Lower the durable index in the manifest, delete all later segments and set the removed bytes to zero.
+ *   <li>Lower the durable index in the manifest, empty the next file, delete all later files, and set the removed bytes to zero.
  *   <li>Set the record to zero.
  * </ol>
  *
  * <p>New entries are appended only afterwards. After a crash in step 1, there is no valid record, and the log is unchanged. After a crash
  * in step 2, recovery finds the record and repeats step 2, regardless of how far step 2 had got. After a crash in step 3, the log is
  * already cut. The record is then invalid, or removes nothing.
+ *
+ * <p>The emptied file becomes the spare. The log has already promised room for the entries that replace the removed ones, and for the first
+ * entries of new leaders. A full disk may have no space for another file, or even for another file name. So the file keeps its name.
  *
  * @param fromIndex first removed index
  * @param fromOffset offset of its frame
@@ -45,8 +50,8 @@ record SuffixCut(long fromIndex, int fromOffset) {
     }
 
     /**
-     * Overwrites the removed bytes with zeroes, and then clears the record of the cut. This completes steps 2 and 3. The later segments
-     * must already be deleted.
+     * Overwrites the removed bytes with zeroes, and then clears the record of the cut. This completes steps 2 and 3. The later files
+     * must already be emptied or deleted.
      *
      * @param until end of the bytes that may differ from zero, exclusive
      */
@@ -56,19 +61,45 @@ record SuffixCut(long fromIndex, int fromOffset) {
     }
 
     /**
-     * Renames the file of a removed segment, so that it can be reused for the next segment. Deletes the file if that fails: on a full disk,
-     * the new name may need space, and the cut must complete anyway. If the file is deleted, the log has no reserved room for the entries
-     * that replace the removed ones. If the log then cannot create a segment for the new entries, the node stops.
+     * Deletes the files of removed segments, except for one. The remaining file has the name of the first segment. A longer file replaces
+     * that one if possible, because the promised room may be in the longer file.
      *
-     * @return whether the file was kept
+     * @param removed the removed segments in order, at least one
+     * @return the segment whose file remains
      */
-    static boolean keepOrDelete(final Disk disk, final Path file, final Path kept) throws IOException {
+    static LogSegment keepLongest(final Disk disk, final List<LogSegment> removed) throws IOException {
+        final LogSegment first = removed.get(0);
+        LogSegment kept = first;
+        for (final LogSegment other : removed.subList(1, removed.size())) {
+            if (other.capacity() > kept.capacity() && tryRename(disk, other.path(), first.path())) {
+                kept = other;
+            } else {
+                disk.delete(other.path());
+            }
+        }
+        return kept;
+    }
+
+    private static boolean tryRename(final Disk disk, final Path from, final Path to) {
         try {
-            disk.rename(file, kept);
+            disk.rename(from, to);
             return true;
         } catch (final IOException e) {
-            disk.delete(file);
+            // Ignore the error: the cut must still end, and the shorter file also gives room.
             return false;
+        }
+    }
+
+    /**
+     * Durably turns the file of a removed segment into a spare. A reused file stays marked as reused.
+     *
+     * @param until end of the entries in the file, exclusive
+     */
+    static void empty(final Disk disk, final Path path, final int until) throws IOException {
+        try (DiskFile file = disk.open(path)) {
+            file.writeZeroes(SegmentLayout.HEADER_OFFSET, SegmentLayout.REUSE_OFFSET);
+            file.writeZeroes(SegmentLayout.FRAMES_OFFSET, SegmentLayout.pageEnd(until) - SegmentLayout.FRAMES_OFFSET);
+            file.force();
         }
     }
 

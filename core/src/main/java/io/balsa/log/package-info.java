@@ -55,7 +55,7 @@
  *   sync             sync the entries; then set the last durable entry in the manifest, without a sync
  *   next segment     zeroes, synced step by step, or checksums of a reused file; name and directory; manifest; header, before
  *                    the first entry
- *   cut              record of the cut; manifest; delete later files, except one for the next segment; zeroes; clear the record: each
+ *   cut              record of the cut; manifest; empty the next file, and delete the later ones; zeroes; clear the record: each
  *                    step durable before the next
  *   compact          manifest; then reuse or delete the files, without a sync
  *   reset            next segment as above; manifest; then delete the files, without a sync

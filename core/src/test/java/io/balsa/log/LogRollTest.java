@@ -271,23 +271,25 @@ class LogRollTest {
         }
     }
 
-    /** On ext4, a longer name may need another block of the directory. */
+    /** On ext4, a new name may need another block of the directory. */
     @Test
-    void shouldCutWhenTheRemovedFileCannotBeRenamed() {
+    void shouldAppendTheEntriesThatItHasRoomForWhenNoFileCanGetANewName() {
         try (SegmentedLog log = newLog(disk)) {
             append(log, 15, 1, 1000);
             log.force();
-            disk.failWriteIf(LogRollTest::isKeptFromCut);
+            refuseNewNames(disk);
+            assertThat(log.canTake(3 * EntryFrame.alignedLength(1000))).isTrue();
 
             log.truncateSuffix(11);
-
-            append(log, 10, 2, 1000);
-            assertThat(read(log)).hasSize(20);
+            append(log, 3, 2, 1000);
+        }
+        try (SegmentedLog log = open(disk)) {
+            assertThat(read(log)).hasSize(13).endsWith(new LogFixture.Entry(2, 1000));
         }
     }
 
     @Test
-    void shouldFinishACutAtTheStartWhenTheRemovedFileCannotBeRenamed() {
+    void shouldKeepItsRoomWhenTheProcessEndsDuringACutAndNoFileCanGetANewName() {
         boolean isCut = true;
         for (int operation = 1; isCut; operation++) {
             final SimDisk before = new SimDisk();
@@ -297,16 +299,34 @@ class LogRollTest {
             before.cutPowerAfter(operation);
             isCut = catchThrowableOfType(SimDisk.PowerCut.class, () -> log.truncateSuffix(11)) != null;
             final SimDisk found = before.afterPowerCut(SimDisk.Survival.ALL, new Random(1));
-            found.failWriteIf(path -> isKeptFromCut(path) && !found.exists(path));
+            refuseNewNames(found);
 
             try (SegmentedLog recovered = open(found)) {
                 assertThat(read(recovered).size()).as("operation %d", operation).isIn(10, 15);
+                assertRoomForElections(found, recovered);
             }
         }
     }
 
-    private static boolean isKeptFromCut(final Path path) {
-        return path.endsWith(SegmentLayout.keptName(2));
+    /** The room is in the spare, which is longer than the removed segment. */
+    @Test
+    void shouldAppendALongEntryThatItHasRoomForWhenNoFileCanGetANewName() {
+        final int payloadBytes = 2 * CONFIG.segmentBytes();
+        try (SegmentedLog log = newLog(disk)) {
+            append(log, 15, 1, 1000);
+            assertThat(log.canTake(EntryFrame.alignedLength(payloadBytes))).isTrue();
+            refuseNewNames(disk);
+
+            log.truncateSuffix(11);
+            append(log, 2, payloadBytes);
+        }
+        try (SegmentedLog log = open(disk)) {
+            assertThat(read(log)).hasSize(11).endsWith(new LogFixture.Entry(2, payloadBytes));
+        }
+    }
+
+    private static void refuseNewNames(final SimDisk full) {
+        full.failWriteIf(path -> !full.exists(path));
     }
 
     /** Another program takes all space that the start has freed. */

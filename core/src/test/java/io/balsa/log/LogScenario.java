@@ -12,6 +12,7 @@ enum LogScenario {
     CUT_ACROSS_SEGMENTS(LogScenario::cutAcrossSegments),
     COMPACT(LogScenario::compactTwice),
     REUSE(LogScenario::useFilesAgain),
+    CUT_BACK_FROM_A_REUSED_FILE(LogScenario::cutBackFromAReusedFile),
     LONG_ENTRIES(LogScenario::outgrowSegments),
     RESET(LogScenario::resetThreeTimes),
     RESET_WHEN_EMPTY(LogScenario::resetWhenEmpty);
@@ -93,6 +94,22 @@ enum LogScenario {
         log.compact(45);
         log.prepareAll();
         log.append(12, 3, 1000);
+        log.force();
+    }
+
+    /** The cut empties a reused file, which still has old sectors after its entries. Fewer entries then replace the removed ones. */
+    private static void cutBackFromAReusedFile(final PromisedLog log) {
+        log.append(24, 1, 1000);
+        log.force();
+        log.compact(23);
+        log.prepareAll();
+        log.append(13, 1, 1000);
+        log.force();
+        log.prepareAll();
+        log.append(10, 1, 1000);
+        log.force();
+        log.truncate(44);
+        log.append(2, 2, 1000);
         log.force();
     }
 
