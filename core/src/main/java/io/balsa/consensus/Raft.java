@@ -151,7 +151,7 @@ public class Raft {
         }
     }
 
-    /** Lets a follower forget its leader, so that it can vote for another node. Returns false if it has none, or a lease prevents it. */
+    /** Lets a follower forget its leader, so that it can vote for another node. Returns false if it follows none, or leases are on. */
     public boolean forgetLeader() {
         return roles.forgetLeader();
     }
