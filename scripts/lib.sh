@@ -75,7 +75,7 @@ find_jdk() {
     [ -n "$home" ] && major=$(jdk_major "$home") || continue
     if [ "$major" -ge "$MIN_JDK" ]; then
       if [ -n "${JAVA_HOME:-}" ] && [ "$home" != "$JAVA_HOME" ]; then
-        printf '%s: JAVA_HOME=%s is no JDK %s or later; using %s\n' "$(basename "$0")" "$JAVA_HOME" "$MIN_JDK" "$home" >&2
+        printf '%s: JAVA_HOME=%s is not a JDK %s or later; using %s\n' "$(basename "$0")" "$JAVA_HOME" "$MIN_JDK" "$home" >&2
       fi
       export JAVA_HOME=$home
       JDK_MAJOR=$major

@@ -32,9 +32,11 @@ import picocli.CommandLine.Option;
         description = {
             "Compares this build with itself, to check whether comparisons on this machine can be trusted. The results"
                     + " are saved in results/aa.",
-            "With --record, a third build that is 10%% slower runs too, with 140 forks of each build. A"
-                    + " replay then shows how often ten-minute comparisons would have given the right verdict.",
-            "Exit codes: 0 done; 1 identical code REGRESSED; 3 the comparison is invalid; 64 usage error."
+            "With --record, it also runs a third build that is 10%% slower,"
+                    + " and uses 140 forks (JVMs) of each build. A replay of these results then shows how often"
+                    + " ten-minute comparisons would have given the right verdict.",
+            "Exit codes: 0 done; 1 identical code got the verdict REGRESSED;"
+                    + " 3 the comparison is invalid; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)
@@ -51,7 +53,7 @@ final class AaCommand implements Callable<Integer> {
     /** The artificial slowdown, as a fraction, of the additional build that {@code --record} measures. */
     private static final double HANDICAP = 0.10;
 
-    @Option(names = "--record", description = "Also run a build that is a tenth slower. This takes an hour.")
+    @Option(names = "--record", description = "Also run a build that is 10 percent slower. This takes an hour.")
     private boolean record;
 
     @Option(

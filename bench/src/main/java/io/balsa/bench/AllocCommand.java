@@ -97,7 +97,8 @@ final class AllocCommand implements Callable<Integer> {
         }
         verdict.failures().forEach(out::println);
         if (verdict.offenders().isEmpty() && verdict.failures().isEmpty()) {
-            out.println("nothing allocates; the remaining bytes are a few objects of the profiler in each iteration");
+            out.println("nothing allocates; the bytes that are still shown come from the profiler,"
+                    + " which allocates a few objects in each iteration");
         }
         out.flush();
         if (!verdict.offenders().isEmpty()) {

@@ -104,7 +104,7 @@ final class BisectCommand implements Callable<Integer> {
         }
         System.out.println("between " + builder.describe(found.first()) + " and " + builder.describe(found.last())
                 + ": inconclusive at " + builder.describe(String.valueOf(found.undecided()))
-                + "; use more --minutes");
+                + "; raise --minutes");
         return Main.EXIT_UNDECIDED;
     }
 

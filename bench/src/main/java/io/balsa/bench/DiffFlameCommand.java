@@ -24,9 +24,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "diff-flame",
         description = {
-            "Profiles the benchmarks of two branches and draws one flame graph of the difference. Red: B spends a"
-                    + " larger share there than A. Blue: a smaller share. Each profile counts as 100%%. Each branch is"
-                    + " built once, and their JVMs take turns. These runs are never used for verdicts.",
+            "Profiles the benchmarks of two branches and draws one flame graph of the difference. Red:"
+                    + " B spends a larger share of its time in this method than A. Blue: a smaller share."
+                    + " Each share is relative to the total of its own profile."
+                    + " Each branch is built once, and their JVMs take turns. These runs are never used for verdicts.",
             "Exit codes: 0 drawn; 3 no profiler exists for this system, the kernel forbids profiling, a branch does"
                     + " not build, a benchmark failed, or there were no samples; 64 usage error."
         },

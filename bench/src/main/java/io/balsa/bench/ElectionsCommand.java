@@ -37,9 +37,8 @@ final class ElectionsCommand implements Callable<Integer> {
             names = "--trials",
             paramLabel = "N",
             defaultValue = "1000",
-            description =
-                    "Number of simulated elections for each curve. Curves without random timeouts get a tenth of them."
-                            + " Default: ${DEFAULT-VALUE}.")
+            description = "Number of simulated elections for each curve."
+                    + " Curves without random timeouts use a tenth of this number. Default: ${DEFAULT-VALUE}.")
     private int trials;
 
     @Option(

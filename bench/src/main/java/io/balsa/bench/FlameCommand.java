@@ -34,10 +34,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "flame",
         description = {
-            "Draws flame graphs with async-profiler. By default it profiles benchmarks, each in a separate JVM whose"
-                    + " times are not used for comparisons. With --load it profiles the leader and one follower of a"
-                    + " three-node cluster under load. With --tail it shows only the time of the slowest commits, and how"
-                    + " that differs from the whole load.",
+            "Draws flame graphs with async-profiler. By default it profiles benchmarks,"
+                    + " each in a separate JVM. The times of these runs are not used for comparisons. With --load it"
+                    + " profiles the leader and one follower of a three-node cluster under load. With --tail it shows"
+                    + " only the time of the slowest commits, and how that differs from the whole load.",
             "Exit codes: 0 drawn; 3 no profiler exists for this system, the kernel forbids profiling, the profiled"
                     + " program failed, or there were no samples; 64 usage error."
         },

@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "limit",
         description = {
-            "Measures the disk and the loopback network several times. Prints how long this machine itself needs for a"
-                    + " typical durable command.",
+            "Measures the disk and the loopback network several times."
+                    + " Prints how long the hardware alone, without Balsa, needs for a typical durable command.",
             "Exit codes: 0 measured; 3 the disk or the loopback network cannot be measured; 64 usage error."
         },
         mixinStandardHelpOptions = true)

@@ -38,9 +38,9 @@ import picocli.CommandLine.Command;
         synopsisSubcommandLabel = "[COMMAND]",
         footer = {
             "",
-            "Without a command: run. For its options, see bench run --help",
-            "Under mvn -Pbench verify, every exit code except 0 becomes 1. Maven prints the original code in its last"
-                    + " lines, as Exit value."
+            "The default command is 'run'. For its options, see bench run --help",
+            "Under mvn -Pbench verify, every exit code except 0 becomes 1."
+                    + " Maven prints the original code in its last lines, after 'Exit value'."
         })
 public final class Main {
     /**

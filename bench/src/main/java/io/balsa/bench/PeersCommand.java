@@ -129,7 +129,8 @@ final class PeersCommand implements Callable<Integer> {
             paramLabel = "N",
             split = ",",
             defaultValue = "256",
-            description = "Sizes of the commands, 16 to 65536; every load runs with each. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Sizes of the commands, 16 to 65536; every load runs once with each size. Default: ${DEFAULT-VALUE}.")
     private List<Integer> bytes = List.of();
 
     @Option(

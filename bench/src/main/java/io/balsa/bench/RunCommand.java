@@ -41,9 +41,10 @@ import picocli.CommandLine.Spec;
             "Measures what the profile asks for, and writes tables and an HTML page. A profile can include:"
                     + " measurements of the disk and the network, loads on three nodes, the highest rate that meets a"
                     + " latency objective, kills of the leader, and benchmarks.",
-            "Exit codes: 0 measured; 1 an acknowledged command was lost or applied twice, or a benchmark allocates"
-                    + " although it must not; 3 a part could not be measured, or a load FAILED, such as an open loop that"
-                    + " missed its rate; 64 usage error. The report is always written, except after a usage error."
+            "Exit codes: 0 measured; 1 an acknowledged command was lost or applied twice,"
+                    + " or a benchmark allocates although it must not; 3 a part could not be measured,"
+                    + " or a load FAILED, for example because it did not reach its fixed rate; 64 usage error."
+                    + " The report is always written, except after a usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

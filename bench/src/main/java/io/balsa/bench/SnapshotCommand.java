@@ -39,8 +39,8 @@ import picocli.CommandLine.Spec;
             "Measures how much a snapshot slows down clients. Fills three nodes with state and sends commands at a"
                     + " fixed rate, in turns with and without a snapshot. Prints how much the snapshot raises the 99.9th"
                     + " percentile of the latency.",
-            "Exit codes: 0 measured; 3 a load failed, for example because it missed its rate, or no snapshot was"
-                    + " written; 64 usage error."
+            "Exit codes: 0 measured; 3 a load failed, for example because it did not reach its rate,"
+                    + " or no snapshot was written; 64 usage error."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false)

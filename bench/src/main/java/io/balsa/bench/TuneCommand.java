@@ -31,14 +31,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "tune",
         description = {
-            "Searches for better node settings and JVM flags, on clusters of three processes. First it measures the"
-                    + " effect of each change. Then combinations of the best changes compete. Finally, the winner is"
-                    + " compared with the profile on new clusters.",
-            "The search covers: the garbage collector; huge pages; whether a separate thread syncs the log; whether a"
-                    + " leader waits for its own sync; how long an idle thread polls for work; the size limits of a duty"
-                    + " cycle, of a message and of the window to a follower; the length of a log segment; and when"
-                    + " followers learn of commits. How the log writes to disk is not a setting; WriteWayBenchmark"
-                    + " compares the alternatives.",
+            "Searches for better node settings and JVM flags, on clusters of three processes. First it"
+                    + " measures the effect of each change. Then it compares combinations of the best changes."
+                    + " Finally, the winner is compared with the profile on new clusters.",
+            "The search covers: the garbage collector; huge pages; whether a separate thread syncs the log;"
+                    + " whether a leader waits for its own sync; how long an idle thread polls for work;"
+                    + " the limits for the work per duty cycle, for the size of a message, and for unacknowledged"
+                    + " messages to a follower; the length of a log segment; and when followers learn of commits."
+                    + " How the log writes to disk is not a setting; WriteWayBenchmark compares the alternatives.",
             "A new profile is written only if it is clearly better on the objective and not worse on any other figure."
                     + " Otherwise the original profile remains the best one. The search never changes sync.policy, which"
                     + " decides what an acknowledgement guarantees.",
@@ -68,9 +68,9 @@ final class TuneCommand implements Callable<Integer> {
             paramLabel = "WORD",
             defaultValue = "balanced",
             description = {
-                "What to improve. throughput: commands per second with many outstanding; p99.9: the 99.9th percentile"
-                        + " of the response time at a fixed rate; cpu: processor time per command at that rate; balanced:"
-                        + " all three. Default: ${DEFAULT-VALUE}."
+                "What to improve. throughput: commands per second when many commands are outstanding;"
+                        + " p99.9: the 99.9th percentile of the response time at a fixed rate; cpu:"
+                        + " processor time per command at that rate; balanced: all three. Default: ${DEFAULT-VALUE}."
             })
     private String objective;
 
@@ -131,7 +131,7 @@ final class TuneCommand implements Callable<Integer> {
         final RunDirectory files =
                 RunDirectory.create(tunings, startedAt, request.objective().word(), environment.commit7());
         System.out.printf(
-                "%s for %s, about %.0f minutes, --seed %d, results in %s%n",
+                "tuning profile %s for the objective %s, about %.0f minutes, --seed %d, results in %s%n",
                 profile.name(), request.objective().word(), minutes, request.seed(), files.path());
         System.out.print(SettingsText.ofNodes(profile.nodes()));
         final TuningRecord tuning = new TuneRun(

@@ -84,8 +84,9 @@ record EtcdSettings(
         KEYS.forEach(unknown::remove);
         ServerTls.KEYS.forEach(unknown::remove);
         if (!unknown.isEmpty()) {
-            throw new IllegalArgumentException("unknown setting: " + unknown.first() + "; the gateway for etcd knows "
-                    + String.join(", ", KEYS) + ", " + String.join(", ", ServerTls.KEYS));
+            throw new IllegalArgumentException(
+                    "unknown setting: " + unknown.first() + "; the settings of the gateway for etcd are "
+                            + String.join(", ", KEYS) + ", " + String.join(", ", ServerTls.KEYS));
         }
         return settings;
     }

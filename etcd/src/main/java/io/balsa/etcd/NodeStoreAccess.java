@@ -117,10 +117,9 @@ final class NodeStoreAccess implements StoreAccess, AutoCloseable {
             throw e.status() != KvStatus.USER_REQUIRED
                     ? e
                     : Status.FAILED_PRECONDITION
-                            .withDescription(
-                                    "balsa: the store keeps no history, which clients of etcd need; start it as a user"
-                                            + " with the role root: scripts/cluster --user NAME:PASSWORD history --keep"
-                                            + " all")
+                            .withDescription("balsa: the store keeps no history, which clients of etcd need;"
+                                    + " turn the history on as a user with the role root:"
+                                    + " scripts/cluster --user NAME:PASSWORD history --keep all")
                             .asRuntimeException();
         }
     }

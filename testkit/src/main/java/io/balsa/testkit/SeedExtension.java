@@ -39,8 +39,7 @@ final class SeedExtension implements TestTemplateInvocationContextProvider {
         try {
             return Integer.parseInt(text.strip());
         } catch (final NumberFormatException e) {
-            throw new IllegalArgumentException(
-                    "not a number of runs: " + RUNS + "=" + text + "; write a number from 1", e);
+            throw new IllegalArgumentException("not a number of runs: " + RUNS + "=" + text + "; write 1 or more", e);
         }
     }
 

@@ -68,7 +68,7 @@ class DeterminismTest {
         });
 
         assertThat(report).startsWith("replicas differ after this command: c, index=");
-        assertThat(report).contains(", timer hash ").doesNotContain("bug of Balsa");
+        assertThat(report).contains(", timer hash ").doesNotContain("bug in Balsa");
     }
 
     @Test

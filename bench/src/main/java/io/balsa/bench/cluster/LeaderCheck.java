@@ -48,7 +48,7 @@ final class LeaderCheck {
                 reports.stream().map(StatusReport::leaderId).distinct().toList();
         if (leaders.size() > 1 || leaders.get(0) == 0) {
             return Optional.of("the nodes do not follow one common leader: nodes=" + nodes + ", leaders=" + leaders
-                    + "; check that a majority runs and that the nodes can reach each other");
+                    + "; check that a majority of the nodes is running, and that the nodes can reach each other");
         }
         if (!nodes.contains(leaders.get(0))) {
             return Optional.of("the leader is not among the nodes: leader=" + leaders.get(0) + ", nodes=" + nodes

@@ -153,7 +153,9 @@ public final class Doctor {
                 hiccups.p999Ns() <= LONG_HICCUP_MS * NS_PER_MS
                         ? Finding.good("wake-up delay", found)
                         : Finding.noisy(
-                                "wake-up delay", found, "the highest latencies under load will be at least this long"));
+                                "wake-up delay",
+                                found,
+                                "under load, the highest latencies will be at least as long as this delay"));
     }
 
     private void stalls(final long durationNs) throws IOException, InterruptedException {
@@ -196,7 +198,7 @@ public final class Doctor {
                         : Finding.unfit(
                                 "space",
                                 found,
-                                "runs need 4 GiB: free some space, or choose another disk with --data-dir"));
+                                "a run needs 4 GiB: free some space, or choose another disk with --data-dir"));
     }
 
     private void profiling() {

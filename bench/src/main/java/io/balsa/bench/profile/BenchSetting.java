@@ -130,12 +130,12 @@ public enum BenchSetting {
 
     private enum Kind {
         SECONDS("a positive number of seconds"),
-        NUMBER("a whole number from 0"),
-        COUNT("a whole number from 1"),
-        COUNTS("whole numbers from 1, separated by commas, or nothing"),
+        NUMBER("a whole number, 0 or more"),
+        COUNT("a whole number, 1 or more"),
+        COUNTS("whole numbers of 1 or more, separated by commas, or nothing"),
         ARRIVALS("constant or poisson"),
         PERCENTILE("a number above 0 and below 100"),
-        OBJECTIVE("a number of milliseconds from 0, or nothing"),
+        OBJECTIVE("0 or more milliseconds, or nothing"),
         FORM("processes or in-process"),
         FLAG("true or false"),
         PATTERN("a regular expression"),

@@ -325,7 +325,7 @@ final class RunTables {
         final Table table = new Table("Environment", "<fact", "<value");
         EnvironmentFacts.of(environment).forEach(table::row);
         return table.row(
-                        "limit, low - median - high",
+                        "limit (time that the hardware needs for a commit): lowest - median - highest",
                         Format.time(limit.lowestNs()) + " - " + Format.time(limit.medianNs()) + " - "
                                 + Format.time(limit.highestNs()))
                 .row(

@@ -114,7 +114,7 @@ final class RunTiles {
                     .mapToLong(f -> f.lost() + f.repeated())
                     .sum();
             tile(
-                    "leader killed to next commit",
+                    "time from leader kill to next commit",
                     Format.seconds(recovery.getAsDouble()) + " s",
                     lost == 0 ? "no command lost or applied twice" : lost + " commands lost or applied twice");
         }
@@ -144,7 +144,7 @@ final class RunTiles {
                 Format.digits(allocated.orElse(0)) + " B/op",
                 allocated.isPresent()
                         ? "by the benchmark that allocates most"
-                        : "in " + Format.count(steady.size()) + " benchmarks, without what JMH allocates");
+                        : "in " + Format.count(steady.size()) + " benchmarks, not counting JMH's own allocations");
     }
 
     private void tile(final String name, final String value, final String remark) {

@@ -59,7 +59,7 @@ final class StageBars {
             appendRow(html, load, band.name(), group, scaleNs);
             appendBeside(html, load, group, scaleNs);
         }
-        html.append("<h4>What the tail is made of</h4>\n");
+        html.append("<h4>Where the slowest commands spend their time</h4>\n");
         for (final Band band : TAIL) {
             if (load.hasGroup(band.bounds())) {
                 final StageRecord.Group group = load.group(band.bounds());

@@ -98,7 +98,7 @@ final class ProfileWriter {
                     "| " + factor + ": " + changed.meaning() + " | " + changed.before() + " | " + level.label() + " |");
         });
         lines.add("");
-        lines.add("Against `" + from + "`, in turns on new clusters:");
+        lines.add("Compared with `" + from + "`, in turns on new clusters:");
         lines.add("");
         reasons.forEach(reason -> lines.add("- " + reason));
         return lines;

@@ -71,7 +71,7 @@ final class Tuner {
                     null,
                     List.of(),
                     false,
-                    List.of("no combination of changes was better than the profile in the race"));
+                    List.of("no combination of changes was better than the original profile"));
         }
         final int spared = (plan.raceTrials() - spent) / TunePlan.CONFIRM_TRIALS;
         final Confirmation confirmation = confirm(winner.get(), plan.confirmBlocks() + Math.max(0, spared));

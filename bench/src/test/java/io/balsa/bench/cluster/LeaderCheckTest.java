@@ -37,7 +37,7 @@ class LeaderCheckTest {
 
         assertThat(LeaderCheck.problem(List.of(answer(1), lost)))
                 .contains("the nodes do not follow one common leader: nodes=[1, 3], leaders=[1, 0]; check that a"
-                        + " majority runs and that the nodes can reach each other");
+                        + " majority of the nodes is running, and that the nodes can reach each other");
     }
 
     @Test

@@ -72,8 +72,7 @@ class TuneRunTest {
         assertThat(tuning.promoted()).isFalse();
         assertThat(tuning.written()).isNull();
         assertThat(tuning.after()).isEqualTo(tuning.before());
-        assertThat(tuning.reasons())
-                .containsExactly("no combination of changes was better than the profile in the race");
+        assertThat(tuning.reasons()).containsExactly("no combination of changes was better than the original profile");
         assertThat(profiles.resolve(SampleTuning.NAME)).doesNotExist();
     }
 

@@ -97,8 +97,8 @@ public final class CompareMojo extends AbstractMojo {
             throw new MojoFailureException(standing + ", see above");
         }
         if (standing == Standing.CANNOT_TELL) {
-            getLog().warn("CANNOT TELL whether this work tree is slower, see above; to continue, run the same"
-                    + " command again with -Dresume, and with the advised time as -Dminutes");
+            getLog().warn("CANNOT TELL whether this work tree is slower, see above; to continue,"
+                    + " run the same command again with -Dresume, and set -Dminutes to the time that is advised above");
         }
     }
 

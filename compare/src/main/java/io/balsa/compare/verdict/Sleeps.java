@@ -73,7 +73,8 @@ final class Sleeps {
     private static String reason(final ForkPairs pairs) {
         return String.format(
                 Locale.ROOT,
-                "it now sleeps %.3g times in 1,000 operations, and did not sleep before: these operations take longer",
+                "the benchmark now sleeps %.3g times in 1,000 operations, and did not sleep before:"
+                        + " these operations take longer",
                 1_000 * Median.withDefaults().evaluate(perOperation(pairs.armB())));
     }
 

@@ -5,15 +5,17 @@ import java.util.List;
 /** Texts that explain why the simulated election times differ from the published curves. */
 final class ElectionNotes {
     static final List<String> ALL = List.of(
-            "A candidate writes its own vote to disk before it requests votes. Otherwise it could campaign twice in"
-                    + " one term after a crash. On the slow disk, its requests leave 11 to 15 ms after the timeout. Under"
-                    + " the paper's rules, every node that times out during these milliseconds votes for itself. So no"
-                    + " candidate wins until two timeouts differ by more than this write time.",
-            "With pre-vote, which Balsa uses, a node first asks whether it could win. A node that is rejected keeps"
-                    + " its vote and gives it to the first candidate that asks. So few votes split, even without random"
-                    + " timeouts.",
-            "Timeouts of 12-24 ms are as short as one write to the slow disk. A candidate times out before it may"
-                    + " request votes. On such a disk, use timeouts that are several times as long as a write.",
+            "A candidate writes its own vote to disk before it requests votes."
+                    + " Otherwise it could campaign twice in one term after a crash."
+                    + " On the slow disk, its requests leave 11 to 15 ms after the timeout. Under the paper's rules,"
+                    + " every node that times out during these milliseconds votes for itself."
+                    + " So a candidate wins only if the timeouts differ by more than this delay.",
+            "With pre-vote, which Balsa uses, a node first asks whether it could win."
+                    + " A node that is rejected keeps its vote and gives it to the first candidate that asks."
+                    + " So split votes are rare, even without random timeouts.",
+            "Timeouts of 12-24 ms are as short as one write to the slow disk."
+                    + " A candidate times out again before it can request votes."
+                    + " On such a disk, use timeouts that are several times as long as a write.",
             "On the fast disk, an election takes about 4 ms after the timeout, and not 15 ms as in the paper. So"
                     + " elections end about 11 ms earlier.",
             "Without random timeouts, the paper's cluster took much longer than the simulation with the fast disk. The"

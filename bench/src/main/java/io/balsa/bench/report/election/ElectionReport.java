@@ -70,7 +70,7 @@ public final class ElectionReport {
     private String headline() {
         final String commit = record.commit().length() > 7 ? record.commit().substring(0, 7) : record.commit();
         return "commit " + commit + (record.dirty() ? " with local changes" : "") + " · seed " + record.seed()
-                + " · virtual time in ticks of " + record.tickMs() + " ms · given up after "
+                + " · virtual time in ticks of " + record.tickMs() + " ms · time limit of each trial: "
                 + Format.count(record.patienceMs() / 1e3) + " s";
     }
 

@@ -58,7 +58,7 @@ final class MachineFacts {
 
     /** Describes how long busy cores were paused. The counters of the operating system may not show that the host has paused a core. */
     private static String words(final StallProbe.Stalls stalls) {
-        return "busy cores stood still %.0f%% of the time, up to %.0f ms%s"
+        return "busy cores were paused %.0f%% of the time, for up to %.0f ms%s"
                 .formatted(
                         PERCENT * stalls.share(),
                         stalls.longestNs() / NS_PER_MS,

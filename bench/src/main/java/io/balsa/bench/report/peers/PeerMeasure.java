@@ -12,8 +12,8 @@ enum PeerMeasure {
     MEDIAN("median latency"),
     P99("99% latency"),
     PROCESSOR("processor time per command"),
-    FAILOVER("leader killed to next command"),
-    RECOVERY("start of all nodes to next command"),
+    FAILOVER("time from leader kill to next answer"),
+    RECOVERY("time from restart of all nodes to first answer"),
     MEMORY("memory of a node");
 
     private static final double NS_PER_US = 1e3;

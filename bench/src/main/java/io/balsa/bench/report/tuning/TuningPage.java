@@ -71,7 +71,7 @@ public final class TuningPage {
     }
 
     private String headline() {
-        return escape(tuning.id() + " · " + tuning.from() + " for "
+        return escape(tuning.id() + " · profile " + tuning.from() + ", objective "
                 + tuning.objective().word() + " · "
                 + tuning.startedAt() + " · " + Format.count(tuning.elapsedSeconds()) + " s · " + trials.size()
                 + " trials · seed " + tuning.seed());
@@ -93,7 +93,7 @@ public final class TuningPage {
     private String pareto() {
         final Points points = Points.of(tuning, trials);
         if (points.candidates().isEmpty()) {
-            return "<p class=\"empty\">No change helped enough to start a race.</p>";
+            return "<p class=\"empty\">No change helped enough, so no combinations were compared.</p>";
         }
         return Stream.of(new Axis[] {Axis.THROUGHPUT, Axis.TAIL}, new Axis[] {Axis.THROUGHPUT, Axis.CPU}, new Axis[] {
                     Axis.TAIL, Axis.CPU
@@ -137,7 +137,7 @@ public final class TuningPage {
         final StringBuilder html = new StringBuilder("<table class=\"forest confirmation\">\n<thead><tr>")
                 .append("<th class=\"left\">figure</th><th class=\"left\">verdict</th><th class=\"draw\">")
                 .append(strip.axis())
-                .append("</th><th>change</th><th class=\"left\">interval</th><th>band</th><th>")
+                .append("</th><th>change</th><th class=\"left\">interval</th><th>noise margin</th><th>")
                 .append(escape(tuning.from()))
                 .append(" against itself</th></tr></thead>\n<tbody>\n");
         final List<Table.Row> rows = tables.confirmation().rows();

@@ -29,7 +29,7 @@ final class TuningTables {
                 "<verdict",
                 "change",
                 "<interval",
-                "band",
+                "noise margin",
                 tuning.from() + " against itself");
         for (final MetricVerdict verdict : tuning.verdicts()) {
             final Objective metric = verdict.metric();
@@ -59,7 +59,9 @@ final class TuningTables {
                     Integer.toString(candidate.rounds()),
                     Percent.signed(candidate.estimate()),
                     changes(candidate.changes()),
-                    dropped != null ? dropped : candidate.name().equals(tuning.winner()) ? "winner" : "ran to the end");
+                    dropped != null
+                            ? dropped
+                            : candidate.name().equals(tuning.winner()) ? "winner" : "took part in all rounds");
         }
         return table;
     }
@@ -73,7 +75,7 @@ final class TuningTables {
     /** Returns the table of the first phase, the screen: the effect of each change, the best change first. */
     Table factors() {
         final Table table = new Table(
-                "Screen: effect of each change, noise " + Percent.around(tuning.screenMargin()),
+                "Screening: effect of each change, noise " + Percent.around(tuning.screenMargin()),
                 "<factor",
                 "<from",
                 "<to",

@@ -62,7 +62,7 @@ class PeersPageTest {
                 .contains("| Balsa | Slower <1> | Faster 2 |")
                 .contains("(3.0×)")
                 .contains("`scripts/bench peers --mode durable` at commit", "Xeon", "withheld 10%")
-                .contains("busy cores stood still 12% of the time, up to 25 ms, because its host limits processor");
+                .contains("busy cores were paused 12% of the time, for up to 25 ms, because its host limits processor");
     }
 
     @Test

@@ -131,7 +131,8 @@ class TuningPageTest {
     @Test
     void shouldShowTablesWhenShownOnATerminal() {
         assertThat(TuningConsole.render(tuning))
-                .contains("Screen: effect of each change", "Confirmation: ", "IMPROVED", "better: " + tuning.winner());
+                .contains(
+                        "Screening: effect of each change", "Confirmation: ", "IMPROVED", "better: " + tuning.winner());
     }
 
     @Test

@@ -123,9 +123,9 @@ public record Summary(Standing standing, String answer, String counts, String wo
         }
         final long close = having(record, Outcome.INCONCLUSIVE).count() - more;
         if (close > 0 && record.kind() == ComparisonRecord.Kind.BASELINE) {
-            next.add(
-                    "Compare both builds in turns, which finds much smaller changes than saved forks: scripts/bench ab "
-                            + record.armA().environment().commit7());
+            next.add("Run both builds in turns. This finds much smaller changes than a"
+                    + " comparison with saved results: scripts/bench ab "
+                    + record.armA().environment().commit7());
         } else if (close > 0) {
             next.add("Use a quieter machine, or another margin: more forks would not decide " + close
                     + " of the inconclusive verdicts soon.");
@@ -134,7 +134,7 @@ public record Summary(Standing standing, String answer, String counts, String wo
                 .ifPresent(verdict -> next.add("Find out why this is unstable: " + verdict.key() + ": "
                         + verdict.reasons().stream().findFirst().orElse("no reason was recorded") + "."));
         if (record.verdicts().isEmpty()) {
-            next.add("Compare at least one benchmark: there is no verdict.");
+            next.add("There is no verdict. Compare at least one benchmark.");
         }
         if (standing == Standing.PASS) {
             next.add("Nothing.");

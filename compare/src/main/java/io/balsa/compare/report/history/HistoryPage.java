@@ -72,7 +72,7 @@ public final class HistoryPage {
         final long changes = histories.stream()
                 .mapToLong(history -> history.changes().size())
                 .sum();
-        return Format.count(histories.size()) + " metrics · " + Format.count(changes) + " changes of level";
+        return Format.count(histories.size()) + " metrics · " + Format.count(changes) + " clear changes";
     }
 
     private String machine(final String fingerprint, final String group, final List<MetricHistory> histories) {
